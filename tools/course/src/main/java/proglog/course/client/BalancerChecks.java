@@ -1,9 +1,12 @@
 package proglog.course.client;
 
 import io.grpc.Attributes;
+import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.LoadBalancer;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.NameResolver;
 import io.grpc.StatusOr;
 import io.grpc.util.ForwardingLoadBalancerHelper;
@@ -58,6 +61,10 @@ abstract class BalancerChecks extends ChannelChecks {
                             cluster.socketAddress(ScriptedCluster.address(name)), role.build()));
         }
         report(StatusOr.fromValue(servers));
+        cluster.require(
+                channel.verdict.isOk(),
+                "acceptResolvedAddresses returns %s.".formatted(channel.verdict.getCode()),
+                "Return Status.OK, also for a result without a leader.");
     }
 
     final void report(StatusOr<List<EquivalentAddressGroup>> result) {
@@ -90,6 +97,47 @@ abstract class BalancerChecks extends ChannelChecks {
                 call.server().equals(server),
                 "The call should have gone to %s, but goes to %s.".formatted(server, call.server()),
                 advice);
+    }
+
+    /// Repeats what the resolver has last reported. A real resolver responds to a refresh with
+    /// another report, so a balancer that now asks for one would never come to rest.
+    final void requireRest(Runnable sameReport) {
+        int before = refreshes.get();
+        sameReport.run();
+        cluster.require(
+                refreshes.get() == before,
+                "Nothing has changed, and the balancer asks the resolver again.",
+                "Each refresh brings another report, so this loop floods the servers. Never call"
+                        + " refreshNameResolution because of a report or a pick.");
+    }
+
+    /// Asks a picker as gRPC does, and returns the server.
+    final String pick(LoadBalancer.SubchannelPicker picker, MethodDescriptor<?, ?> method) {
+        var args =
+                new LoadBalancer.PickSubchannelArgs() {
+                    @Override
+                    public CallOptions getCallOptions() {
+                        return CallOptions.DEFAULT;
+                    }
+
+                    @Override
+                    public Metadata getHeaders() {
+                        return new Metadata();
+                    }
+
+                    @Override
+                    public MethodDescriptor<?, ?> getMethodDescriptor() {
+                        return method;
+                    }
+                };
+        try {
+            LoadBalancer.Subchannel picked = picker.pickSubchannel(args).getSubchannel();
+            return picked == null
+                    ? WatchedChannel.WAITS
+                    : serverOf.getOrDefault(picked, "another subchannel");
+        } catch (IndexOutOfBoundsException failure) {
+            return failure.toString();
+        }
     }
 
     private LoadBalancer.Helper watched(LoadBalancer.Helper helper) {

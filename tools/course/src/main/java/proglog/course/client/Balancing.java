@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import proglog.course.ReadersClass;
 import proglog.course.client.ScriptedServer.State;
 import proglog.v1.GetOffsetsResponse;
 
@@ -25,10 +26,10 @@ record Balancing(ScriptedCluster cluster, WatchedChannel channel) {
             cluster.elect("a");
             ResolverConfig config = cluster.resolverConfig(Duration.ofMillis(50), "b");
             Function<NameResolver.Args, NameResolver> resolver =
-                    args -> create(server, NameResolver.class, "ClusterResolver", config, args);
-            try (var channel =
-                    new WatchedChannel(
-                            cluster, resolver, helper -> balancer(server, helper), true)) {
+                    args ->
+                            new ReadersClass("client.ClusterResolver")
+                                    .create(NameResolver.class, config, args);
+            try (var channel = new WatchedChannel(cluster, resolver, Balancing::balancer, true)) {
                 new Balancing(cluster, channel).run();
             } catch (UnsupportedOperationException _) {
                 // Stage resolver is not written yet, so there is nothing to show.
@@ -36,9 +37,10 @@ record Balancing(ScriptedCluster cluster, WatchedChannel channel) {
         }
     }
 
-    private static LoadBalancer balancer(Wiring readers, LoadBalancer.Helper helper) {
+    private static LoadBalancer balancer(LoadBalancer.Helper helper) {
         try {
-            LoadBalancer own = create(readers, LoadBalancer.class, "RoleBalancer", helper);
+            LoadBalancer own =
+                    new ReadersClass("client.RoleBalancer").create(LoadBalancer.class, helper);
             System.out.println("\na channel with your resolver and your balancer");
             return own;
         } catch (UnsupportedOperationException _) {
@@ -47,31 +49,20 @@ record Balancing(ScriptedCluster cluster, WatchedChannel channel) {
         }
     }
 
-    private static <T> T create(Wiring readers, Class<T> type, String name, Object... arguments) {
-        try {
-            Class<?> found = readers.getClass().getClassLoader().loadClass("mylog.client." + name);
-            return type.cast(found.getConstructors()[0].newInstance(arguments));
-        } catch (ReflectiveOperationException e) {
-            throw e.getCause() instanceof RuntimeException thrown
-                    ? thrown
-                    : new UnsupportedOperationException(name, e);
-        }
-    }
-
     private void run() throws IOException {
         channel.resolving();
         hear("a leads");
         calls("Produce");
         calls("Consume");
-        System.out.println("  b falls behind, and the client appends");
+        System.out.println("  `b` falls behind, and the client appends");
         cluster.server("b").become(State.LAGGING, "falls behind");
         Stream.of(1, 2, 3).forEach(_ -> channel.call("Produce"));
         calls("GetOffsets");
-        System.out.println("  c dies");
+        System.out.println("  `c` dies");
         cluster.unplug("c");
         channel.settle();
         calls("Consume");
-        System.out.println("  c restarts, and b becomes the leader");
+        System.out.println("  `c` restarts, and `b` becomes the leader");
         cluster.restart("c", Optional.empty());
         cluster.listen("c");
         cluster.elect("b");

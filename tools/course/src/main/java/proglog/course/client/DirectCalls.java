@@ -94,6 +94,11 @@ record DirectCalls(ScriptedCluster cluster) {
                             .formatted(producer, List.of(values), sequence));
         }
         String advice = "This server leads. Does its state machine read the command as written?";
-        return call(server, advice, stub -> stub.produce(request.build())).getOffset();
+        return cluster.withinRounds(
+                        server,
+                        1,
+                        "An append is one command, and needs no barrier.",
+                        () -> call(server, advice, stub -> stub.produce(request.build())))
+                .getOffset();
     }
 }

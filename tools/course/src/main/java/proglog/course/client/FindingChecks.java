@@ -2,6 +2,8 @@ package proglog.course.client;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -39,11 +41,19 @@ public abstract class FindingChecks extends ClientChecks {
                 "Override getServers. List raft.nodes() with name and rpcAddress, and mark the one"
                         + " that raft.leadership() names at this moment, if any. Both change.";
         List<Server> servers =
-                new DirectCalls(cluster)
-                        .call(
+                cluster.withinRounds(
                                 asked,
-                                advice,
-                                to -> to.getServers(GetServersRequest.newBuilder().build()))
+                                0,
+                                "Tell what this server knows, without asking the others.",
+                                () ->
+                                        new DirectCalls(cluster)
+                                                .call(
+                                                        asked,
+                                                        advice,
+                                                        to ->
+                                                                to.getServers(
+                                                                        GetServersRequest
+                                                                                .getDefaultInstance())))
                         .getServersList();
         String found =
                 String.join(", ", servers.stream().map(FindingChecks::text).sorted().toList());
@@ -93,6 +103,17 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
+    void theClientPassesOverSeedsThatRejectConnections() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(), "c");
+        cluster.unplug("a");
+        cluster.unplug("b");
+        try (WatchedClient client =
+                connect(cluster, Duration.ofSeconds(3), WatchedClient.AMPLE, "a", "b", "c")) {
+            client.append(ASK, "one");
+        }
+    }
+
+    @Test
     void theClientPassesOverASeedThatKnowsNoLeader() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
         cluster.beginElection();
@@ -111,7 +132,7 @@ public abstract class FindingChecks extends ClientChecks {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "c");
         cluster.changeVoters("b", "c");
         cluster.server("a").raft().list(List.of());
-        cluster.step("a is new, and lists no servers yet");
+        cluster.step("`a` is new, and lists no servers yet");
 
         try (WatchedClient client = connect(cluster, "a", "b")) {
             client.append(ASK, "one");
@@ -126,21 +147,7 @@ public abstract class FindingChecks extends ClientChecks {
 
         try (WatchedClient client = connect(cluster, "a")) {
             client.append(ASK, "first");
-            long before = cluster.calls("GetServers");
-            int channels = cluster.channels();
-            for (int i = 0; i < 20; i++) {
-                client.append(ASK, "more");
-            }
-
-            long asked = cluster.calls("GetServers") - before;
-            cluster.require(
-                    asked < 20,
-                    "20 appends at the same leader made %s calls of GetServers.".formatted(asked),
-                    "Remember the leader, so that an append costs one call.");
-            cluster.require(
-                    cluster.channels() == channels,
-                    "20 appends at the same leader opened further channels.",
-                    "A channel is a connection. Keep it for the next call to that server.");
+            client.appendCheaply(100);
         }
     }
 
@@ -160,16 +167,19 @@ public abstract class FindingChecks extends ClientChecks {
     }
 
     @Test
-    void closingTheClientShutsItsChannelsDown() throws Exception {
-        ScriptedCluster cluster = cluster(GivenService.wiring(), "b");
-
+    void anAppendOfAnySizeIsOneRequest() throws Exception {
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+        ScriptedCluster cluster =
+                cluster(GivenService.wiring(request -> sizes.add(request.getValuesCount())), "a");
+        String advice = "An append is one Produce, with everything in the request's values.";
         try (WatchedClient client = connect(cluster, "a")) {
-            client.append(ASK, "one");
+            client.append(advice, "one");
+            client.append(
+                    advice, Collections.nCopies(12_000, "x".repeat(100)).toArray(String[]::new));
         }
-
         cluster.require(
-                cluster.openChannels() == 0,
-                "Channels that are still open after close: %s.".formatted(cluster.openChannels()),
-                "Each call of config.connect() opens a channel. Keep them, and shut all down.");
+                sizes.equals(List.of(1, 12_000)),
+                "The first requests had %s values.".formatted(sizes.stream().limit(5).toList()),
+                advice);
     }
 }

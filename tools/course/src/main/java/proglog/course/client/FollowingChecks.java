@@ -6,10 +6,13 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import proglog.course.client.ScriptedCluster.Call;
 import proglog.course.client.ScriptedServer.State;
 
 /// Stage follow-leader: the client follows the leader, within its deadlines.
@@ -17,6 +20,7 @@ public abstract class FollowingChecks extends ClientChecks {
 
     private static final List<String> ALL = List.of("a", "b", "c");
     private static final Duration SHORT = Duration.ofMillis(300);
+    private static final int CALLS_IN_TROUBLE = 12;
     private static final String AGAIN =
             "After UNAVAILABLE, ABORTED or DEADLINE_EXCEEDED, forget the leader, pause, and look"
                     + " for it again.";
@@ -82,8 +86,7 @@ public abstract class FollowingChecks extends ClientChecks {
                     cluster.afterCalls(
                             8,
                             () -> {
-                                ALL.forEach(
-                                        name -> cluster.server(name).become(State.WELL, "is back"));
+                                becomeAll(cluster, State.WELL, "is back");
                                 cluster.elect("c");
                             });
                 },
@@ -94,8 +97,8 @@ public abstract class FollowingChecks extends ClientChecks {
     void learnsOfAServerThatJoinsLater() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
         String advice =
-                "The client has been told of c. Learn addresses from every response of GetServers,"
-                        + " not only from the first.";
+                "The client has been told of `c`. Learn addresses from every response of"
+                        + " GetServers, not only from the first.";
         cluster.changeVoters("a", "b");
 
         try (WatchedClient client = connect(cluster, "a")) {
@@ -117,8 +120,8 @@ public abstract class FollowingChecks extends ClientChecks {
     void learnsAddressesDuringAnElection() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
         String advice =
-                "a has listed b and c before it died. Keep the addresses of a response that names"
-                        + " no leader, too.";
+                "`a` has listed `b` and `c` before it died. Keep the addresses of a response that"
+                        + " names no leader, too.";
         cluster.beginElection();
         cluster.afterCalls(1, () -> replaceLeader(cluster));
 
@@ -135,7 +138,8 @@ public abstract class FollowingChecks extends ClientChecks {
                 "A server's list may be out of date. Add it to the addresses that you know, and"
                         + " forget none.",
                 cluster -> {
-                    cluster.step("a and b lag behind a change of the voters, and do not list c");
+                    cluster.step(
+                            "`a` and `b` lag behind a change of the voters, and do not list `c`");
                     cluster.server("a").raft().list(ScriptedCluster.NODES.subList(0, 2));
                     cluster.server("b").raft().list(ScriptedCluster.NODES.subList(0, 2));
                     cluster.beginElection();
@@ -147,7 +151,7 @@ public abstract class FollowingChecks extends ClientChecks {
     @Test
     void leavesALeaderThatIsCutOff() throws Exception {
         survives(
-                "a still names itself, and every append there ends with ABORTED. After a failure,"
+                "`a` still names itself, and every append there ends with ABORTED. After a failure,"
                         + " ask another server than last time.",
                 cluster -> {
                     cluster.server("a").become(State.CUT_OFF, "is cut off from the other servers");
@@ -174,12 +178,9 @@ public abstract class FollowingChecks extends ClientChecks {
                     offset == second,
                     "'two' is at offset %s, but its append returns %s.".formatted(second, offset),
                     "Return the offset of the attempt that succeeded.");
+            client.appendCheaply(5);
         }
         cluster.requireDeadlines("");
-        cluster.require(
-                cluster.openChannels() == 0,
-                "A channel is still open after close.",
-                "Shut down the channels to earlier leaders, too.");
     }
 
     @Test
@@ -217,7 +218,11 @@ public abstract class FollowingChecks extends ClientChecks {
             cluster.elect("a");
             cluster.server("a").refuseAppends(Status.ABORTED);
             givesUp(client);
-            ALL.forEach(name -> cluster.server(name).become(State.TIMING_OUT, "freezes"));
+            becomeAll(cluster, State.TIMING_OUT, "freezes");
+            givesUp(client);
+        }
+        cluster.server("a").become(State.FROZEN, "lets each call wait for its deadline of 100 ms");
+        try (WatchedClient client = connect(cluster, Duration.ofMillis(100), SHORT, "a")) {
             givesUp(client);
         }
     }
@@ -226,6 +231,7 @@ public abstract class FollowingChecks extends ClientChecks {
         String advice =
                 "Pause 10 to 100 ms between attempts. Throw an IOException when config.patience(),"
                         + " here 300 ms, has passed since this append began.";
+        long before = client.cluster().calls("");
         long begun = System.nanoTime();
         Throwable failure = client.fail(advice, "one");
         long millis = (System.nanoTime() - begun) / 1_000_000;
@@ -236,45 +242,96 @@ public abstract class FollowingChecks extends ClientChecks {
                         "The append threw %s after %s ms."
                                 .formatted(failure.getClass().getName(), millis),
                         advice);
+        // A busy machine makes the late calls fewer. The last attempt may begin late.
+        List<Call> calls = client.cluster().made("").stream().skip(before).toList();
+        List<String> late =
+                calls.stream()
+                        .filter(call -> call.nanos() - calls.getFirst().nanos() > SHORT.toNanos())
+                        .map(Call::name)
+                        .toList();
+        client.cluster()
+                .require(
+                        late.size() <= 3 * late.stream().distinct().count(),
+                        "The client made %s more calls when its patience was used up."
+                                .formatted(late.size()),
+                        advice);
     }
 
     @Test
     void pausesBetweenAttempts() throws Exception {
         ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
         String advice = "Pause 10 to 100 ms after a failed call, and when no leader is known.";
-        cluster.beginElection();
-        cluster.server("a").refuseAppends(Status.UNAVAILABLE);
-        cluster.afterCalls(18, () -> cluster.elect("a"));
-        cluster.afterCalls(42, () -> cluster.elect("c"));
-
+        ScriptedServer a = cluster.server("a");
+        List<Runnable> troubles =
+                List.of(
+                        cluster::beginElection,
+                        () -> becomeAll(cluster, State.DEAD, "dies"),
+                        () -> becomeAll(cluster, State.CLOSING, "closes each connection"),
+                        () -> {
+                            becomeAll(cluster, State.WELL, "is back");
+                            cluster.elect("a");
+                            a.refuseAppends(Status.UNAVAILABLE);
+                        },
+                        () -> a.refuseAppends(Status.ABORTED),
+                        () -> a.refuseAppends(Status.DEADLINE_EXCEEDED));
+        for (int i = 0; i < troubles.size(); i++) {
+            cluster.afterCalls(i * CALLS_IN_TROUBLE, troubles.get(i));
+        }
+        cluster.afterCalls(troubles.size() * CALLS_IN_TROUBLE, () -> cluster.elect("c"));
         try (WatchedClient client = connect(cluster, "a", "b", "c")) {
-            client.append(advice, "one");
+            client.append(advice + " A failed GetServers is retried like a failed Produce.", "one");
         }
 
         // Only the shortest gaps count, because a busy machine makes any of them longer.
-        long retry = shortestMillis(cluster.made("Produce a"), 1);
-        long search = shortestMillis(cluster.made("GetServers a"), 2);
-        long pause = Math.min(retry, search);
+        long shortest =
+                LongStream.concat(
+                                gaps(cluster.made("Produce a"), 1),
+                                gaps(cluster.made("GetServers a"), 2))
+                        .min()
+                        .orElse(10);
         cluster.require(
-                pause >= 9 && retry < 190,
-                "The client tried again after %s ms.".formatted(pause < 9 ? pause : retry),
+                shortest >= 9, "The client tried again after %s ms.".formatted(shortest), advice);
+        List<Call> calls = cluster.made("");
+        requireAPauseBelow(140, cluster.made("Produce a"), cluster, advice);
+        for (int i = 0; i < troubles.size(); i++) {
+            requireAPauseBelow(
+                    190,
+                    calls.subList(i * CALLS_IN_TROUBLE, (i + 1) * CALLS_IN_TROUBLE + 1),
+                    cluster,
+                    advice);
+        }
+    }
+
+    private static void becomeAll(ScriptedCluster cluster, State state, String step) {
+        ALL.forEach(name -> cluster.server(name).become(state, step));
+    }
+
+    private static void requireAPauseBelow(
+            long millis, List<Call> calls, ScriptedCluster cluster, String advice) {
+        long pause = gaps(calls, 1).filter(gap -> gap >= 9).min().orElse(10);
+        cluster.require(
+                pause < millis,
+                "The client tried again only after %s ms.".formatted(pause),
                 advice);
     }
 
-    /// The shortest time between calls that are `apart`; a valid pause if there are too few calls.
-    private static long shortestMillis(List<ScriptedCluster.Call> calls, int apart) {
+    /// The milliseconds between calls that are `apart`.
+    private static LongStream gaps(List<Call> calls, int apart) {
         return IntStream.range(apart, calls.size())
-                .mapToLong(i -> (calls.get(i).nanos() - calls.get(i - apart).nanos()) / 1_000_000)
-                .min()
-                .orElse(10);
+                .mapToLong(i -> (calls.get(i).nanos() - calls.get(i - apart).nanos()) / 1_000_000);
     }
 
     @Test
     void doesNotRepeatWhatIsRefusedForGood() throws Exception {
-        for (Status refusal :
-                List.of(Status.INVALID_ARGUMENT, Status.PERMISSION_DENIED, Status.UNKNOWN)) {
+        var others =
+                EnumSet.of(
+                        Status.Code.OK,
+                        Status.Code.UNAVAILABLE,
+                        Status.Code.ABORTED,
+                        Status.Code.DEADLINE_EXCEEDED);
+        for (Status.Code refusal : EnumSet.complementOf(others)) {
             ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
-            cluster.server("a").refuseAppends(refusal);
+            cluster.server("a").refuseAppends(refusal.toStatus());
             String advice =
                     "Retry only after UNAVAILABLE, ABORTED and DEADLINE_EXCEEDED. Every leader"
                             + " would give this response.";
@@ -285,7 +342,7 @@ public abstract class FollowingChecks extends ClientChecks {
 
             cluster.require(
                     cluster.calls("Produce") <= 1,
-                    "The client retried an append after %s.".formatted(refusal.getCode()),
+                    "The client retried an append after %s.".formatted(refusal),
                     advice);
         }
     }

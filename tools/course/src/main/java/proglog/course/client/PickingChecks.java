@@ -1,9 +1,6 @@
 package proglog.course.client;
 
-import io.grpc.CallOptions;
 import io.grpc.LoadBalancer;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,6 +39,17 @@ public abstract class PickingChecks extends BalancerChecks {
         requireRoute("Consume", TURN, "b", "b", "b", "c", "c", "c");
         requireRoute("ConsumeStream", TURN, "b", "c");
         requireRoute("GetServers", "All other calls go to the followers, too.", "b", "c");
+        String last = "";
+        for (int i = 0; i < 40; i++) {
+            String next = pick(pickers.getLast(), LogGrpc.getConsumeMethod());
+            cluster.require(
+                    !next.equals(last),
+                    "Two reads in a row go to %s.".formatted(next),
+                    TURN + " Count only reads.");
+            last = next;
+            pick(pickers.getLast(), LogGrpc.getProduceMethod());
+        }
+        requireRest(() -> report("a", "b", "c"));
         Set<String> asked = new HashSet<>();
         for (int i = 0; i < 40; i++) {
             report("a", "b", "c");
@@ -91,35 +99,6 @@ public abstract class PickingChecks extends BalancerChecks {
                         + " Give each one a copy of the leader and the followers.");
     }
 
-    /// Asks a picker as gRPC does, and returns the server.
-    private String pick(LoadBalancer.SubchannelPicker picker, MethodDescriptor<?, ?> method) {
-        var args =
-                new LoadBalancer.PickSubchannelArgs() {
-                    @Override
-                    public CallOptions getCallOptions() {
-                        return CallOptions.DEFAULT;
-                    }
-
-                    @Override
-                    public Metadata getHeaders() {
-                        return new Metadata();
-                    }
-
-                    @Override
-                    public MethodDescriptor<?, ?> getMethodDescriptor() {
-                        return method;
-                    }
-                };
-        try {
-            LoadBalancer.Subchannel picked = picker.pickSubchannel(args).getSubchannel();
-            return picked == null
-                    ? WatchedChannel.WAITS
-                    : serverOf.getOrDefault(picked, "another subchannel");
-        } catch (IndexOutOfBoundsException failure) {
-            return failure.toString();
-        }
-    }
-
     @Test
     void anAppendWaitsForTheNextLeader() {
         String advice =
@@ -130,6 +109,8 @@ public abstract class PickingChecks extends BalancerChecks {
 
         var append = channel.start("Produce");
         requireSent(append, WatchedChannel.WAITS, advice);
+        requireRoute("ProduceStream", advice, WatchedChannel.WAITS);
+        requireRest(() -> report("", "a", "b", "c"));
         requireRoute("Consume", advice, "a", "b", "c");
         cluster.elect("c");
         report("c", "a", "b");

@@ -3,6 +3,7 @@ package proglog.course.client;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import proglog.OffsetOutOfRangeException;
@@ -29,6 +30,15 @@ public abstract class ReadingChecks extends ServerChecks {
     }
 
     @Test
+    void aRecordThatIsHereCostsNoBarrier() throws IOException {
+        for (String leader : List.of("a", "b")) {
+            ScriptedCluster cluster = cluster(server(), leader);
+            new DirectCalls(cluster).produce(leader, 0, 0, "one");
+            requireRecord(cluster, "`b` has offset 0. Pass the call on to super.consume.");
+        }
+    }
+
+    @Test
     void aFollowerThatHasCaughtUpMayLagAgain() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
         requireEnd(cluster, 0, 0);
@@ -37,7 +47,7 @@ public abstract class ReadingChecks extends ServerChecks {
 
         requireRecord(
                 cluster,
-                "Offset 0 is acknowledged, and b denies it. A barrier covers only what was"
+                "Offset 0 is acknowledged, and `b` denies it. A barrier covers only what was"
                         + " acknowledged before it began, so this read needs a new one.");
     }
 
@@ -48,18 +58,20 @@ public abstract class ReadingChecks extends ServerChecks {
         cluster.elect("a");
         new DirectCalls(cluster).produce("a", 0, 0, "one");
 
-        Status.Code found =
-                failureOfRead(cluster, 0)
-                        .map(failure -> failure.getStatus().getCode())
-                        .orElse(Status.Code.OK);
-        cluster.require(
-                found == Status.Code.UNAVAILABLE,
-                "a has acknowledged offset 0. A read of it on b should fail with UNAVAILABLE, but"
-                        + " ends with "
-                        + found
-                        + ".",
-                "A leader needs the barrier too, because it may have been replaced without"
-                        + " knowing.");
+        for (int read = 0; read < 2; read++) {
+            Status.Code found =
+                    failureOfRead(cluster, 0)
+                            .map(failure -> failure.getStatus().getCode())
+                            .orElse(Status.Code.OK);
+            cluster.require(
+                    found == Status.Code.UNAVAILABLE,
+                    "`a` has acknowledged offset 0. A read of it on `b` should fail with"
+                            + " UNAVAILABLE, but ends with "
+                            + found
+                            + ".",
+                    "A leader needs the barrier too, because it may have been replaced without"
+                            + " knowing.");
+        }
     }
 
     @Test
@@ -84,7 +96,13 @@ public abstract class ReadingChecks extends ServerChecks {
     }
 
     private static void requireEnd(ScriptedCluster cluster, long offset, long end) {
-        Optional<RuntimeException> failure = failureOfRead(cluster, offset).map(Failures::of);
+        Optional<RuntimeException> failure =
+                cluster.withinRounds(
+                                "b",
+                                1,
+                                "After one barrier, this server has all that it needs.",
+                                () -> failureOfRead(cluster, offset))
+                        .map(Failures::of);
 
         cluster.require(
                 failure.orElse(null) instanceof OffsetOutOfRangeException outside
@@ -103,20 +121,28 @@ public abstract class ReadingChecks extends ServerChecks {
         cluster.server("b").become(State.CUT_OFF, "is cut off from the other servers");
         new DirectCalls(cluster).produce("a", 0, 0, "two");
 
-        requireRecord(cluster, "b has offset 0. A record that is here needs no barrier.");
+        requireRecord(cluster, "`b` has offset 0. A record that is here needs no barrier.");
         cluster.require(
                 failureOfRead(cluster, 1)
                         .filter(failure -> failure.getStatus().getCode() == Status.Code.UNAVAILABLE)
                         .isPresent(),
-                "A read of offset 1 on b should fail with UNAVAILABLE.",
-                "The barrier has failed, so b cannot know whether that record exists.");
+                "A read of offset 1 on `b` should fail with UNAVAILABLE.",
+                "The barrier has failed, so `b` cannot know whether that record exists.");
     }
 
     private static void requireRecord(ScriptedCluster cluster, String advice) {
         var request = ConsumeRequest.newBuilder().setOffset(0).build();
-        var response = new DirectCalls(cluster).call("b", advice, to -> to.consume(request));
+        int barriers = cluster.server("b").records().isEmpty() ? 1 : 0;
+        var response =
+                cluster.withinRounds(
+                        "b",
+                        barriers,
+                        "A record that is here needs no barrier, and a missing one needs one.",
+                        () ->
+                                new DirectCalls(cluster)
+                                        .call("b", advice, to -> to.consume(request)));
         String found = response.getRecord().getValue().toStringUtf8();
-        cluster.require(found.equals("one"), "b reads '%s', not 'one'.".formatted(found), advice);
+        cluster.require(found.equals("one"), "`b` reads '%s', not 'one'.".formatted(found), advice);
     }
 
     private static Optional<StatusRuntimeException> failureOfRead(

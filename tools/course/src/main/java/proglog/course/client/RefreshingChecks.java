@@ -1,8 +1,8 @@
 package proglog.course.client;
 
-import io.grpc.NameResolver;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -10,7 +10,7 @@ import proglog.Deadline;
 import proglog.course.client.ScriptedServer.State;
 
 /// Stage refresh: the resolver follows the leader.
-public abstract class RefreshingChecks extends ChannelChecks {
+public abstract class RefreshingChecks extends ResolverChecks {
 
     private static final Duration OFTEN = Duration.ofMillis(10);
     private static final String AGAIN = "Ask again every config.interval(), and report the result.";
@@ -18,13 +18,14 @@ public abstract class RefreshingChecks extends ChannelChecks {
             "Ask every server that you know, and believe only a leader that more than half of the"
                     + " listed servers name. If the lists differ, report the most frequent one.";
 
-    /// The reader's resolver.
-    protected abstract NameResolver resolver(ResolverConfig config, NameResolver.Args args);
-
     private WatchedChannel resolve(Duration interval) {
-        ResolverConfig config = cluster.resolverConfig(interval, "a");
-        var channel = open(args -> resolver(config, args), WatchedChannel::roundRobin, true);
-        channel.resolving().awaitResult("a leads, b, c", "Ask the servers that a lists, too.");
+        WatchedChannel channel = start(interval, "a");
+        channel.awaitResult("a leads, b, c", "Ask the servers that `a` lists, too.");
+        cluster.require(
+                channel.results.getFirst().equals("a leads, b, c"),
+                "The resolver's first result was [%s].".formatted(channel.results.getFirst()),
+                "Ask a newly listed server in the same round, and report when the round has"
+                        + " ended.");
         return channel;
     }
 
@@ -36,33 +37,83 @@ public abstract class RefreshingChecks extends ChannelChecks {
         channel.awaitResult("a, b, c", AGAIN);
         cluster.elect("c");
         channel.awaitResult("a, b, c leads", AGAIN);
-        cluster.requireDeadlines("GetServers");
+        requireRounds("a", AGAIN);
         cluster.require(
-                cluster.openChannels() <= 6,
-                "The resolver has %s open channels.".formatted(cluster.openChannels()),
+                cluster.channels() <= 6,
+                "The resolver has opened %s channels.".formatted(cluster.channels()),
                 "Keep one channel for each server.");
+    }
+
+    private void requireRounds(String server, String advice) {
+        long enough = cluster.calls("GetServers " + server) + 10;
+        cluster.require(
+                WatchedChannel.eventually(() -> cluster.calls("GetServers " + server) >= enough),
+                "With an interval of 10 ms, the resolver asks `%s` seldom or never."
+                        .formatted(server),
+                advice);
+    }
+
+    @Test
+    void outvotesAnOldListOnAnyServer() {
+        WatchedChannel channel = resolve(OFTEN);
+        for (String removed : List.of("c", "b", "a")) {
+            String[] voters =
+                    Stream.of("a", "b", "c")
+                            .filter(name -> !name.equals(removed))
+                            .toArray(String[]::new);
+
+            cluster.elect(voters[0]);
+            cluster.changeVoters(voters);
+            cluster.server(removed).raft().list(ScriptedCluster.NODES);
+            cluster.step("`" + removed + "` has missed that, and lists all three");
+            requireRounds(removed, MAJORITY);
+            channel.awaitResult(voters[0] + " leads, " + voters[1], MAJORITY);
+        }
+        cluster.changeVoters("b");
+        channel.awaitResult("b leads", MAJORITY);
+        requireRounds("c", "Remember every address that a server has listed.");
+    }
+
+    @Test
+    void restsBetweenRounds() {
+        resolve(WatchedClient.AMPLE);
+        requireRest();
+    }
+
+    @Test
+    void restsAfterARoundWithoutALeader() {
+        cluster.beginElection();
+        start(WatchedClient.AMPLE, "a").awaitResult("a, b, c", MAJORITY);
+        requireRest();
+    }
+
+    @Test
+    void restsAfterARoundWithoutAResponse() {
+        cluster.kill("a");
+        start(WatchedClient.AMPLE, "a")
+                .awaitResult("an error", "Call listener.onError if no server responds.");
+        requireRest();
     }
 
     @Test
     void believesOnlyAMajority() {
         WatchedChannel channel = resolve(OFTEN);
 
-        cluster.server("a").become(State.CUT_OFF, "is cut off, names itself, and omits c");
+        cluster.server("a").become(State.CUT_OFF, "is cut off, names itself, and omits `c`");
         cluster.server("a").raft().list(ScriptedCluster.NODES.subList(0, 2));
         cluster.elect("c");
         channel.awaitResult("a, b, c leads", MAJORITY);
         int seen = channel.results.size();
-        long calls = cluster.calls("");
-        WatchedChannel.eventually(() -> cluster.calls("") > calls + 12);
+        requireRounds("a", MAJORITY);
         cluster.require(
                 channel.results.stream().skip(seen).allMatch("a, b, c leads"::equals),
-                "The resolver has reported c as the leader, and then something else.",
+                "The resolver has reported `c` as the leader, and then something else.",
                 MAJORITY);
         cluster.server("a").raft().list(ScriptedCluster.NODES);
         cluster.kill("b");
         cluster.kill("c");
         channel.awaitResult("a, b, c", MAJORITY);
-        cluster.step("a lists a and b, and then only itself");
+        cluster.step("`a` lists `a` and `b`, and then only itself");
         cluster.server("a").raft().list(ScriptedCluster.NODES.subList(0, 2));
         channel.awaitResult("a, b", MAJORITY);
         cluster.server("a").raft().list(ScriptedCluster.NODES.subList(0, 1));
@@ -88,9 +139,8 @@ public abstract class RefreshingChecks extends ChannelChecks {
     void asksServersThatJoinLater() {
         String advice = "Learn new addresses in every round, and ask them too.";
         cluster.changeVoters("a");
-        ResolverConfig config = cluster.resolverConfig(OFTEN, "a");
-        var channel = open(args -> resolver(config, args), WatchedChannel::roundRobin, true);
-        channel.resolving().awaitResult("a leads", MAJORITY);
+        WatchedChannel channel = start(OFTEN, "a");
+        channel.awaitResult("a leads", MAJORITY);
 
         cluster.changeVoters("a", "b", "c");
         channel.awaitResult("a leads, b, c", advice);
@@ -111,12 +161,6 @@ public abstract class RefreshingChecks extends ChannelChecks {
             channel.settle();
         }
         channel.awaitResult("a, b, c leads", "Begin a round in refresh, unless one is under way.");
-        channel.channel.shutdownNow();
-        channel.settle();
-        cluster.require(
-                channel.slowTimers() == 0,
-                "The resolver's timer is still set after shutdown.",
-                "Cancel it.");
     }
 
     @Test

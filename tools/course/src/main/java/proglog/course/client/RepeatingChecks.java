@@ -143,6 +143,29 @@ public abstract class RepeatingChecks extends ClientChecks {
     }
 
     @Test
+    void theClientNeverReusesTheSequenceOfAnAppendThatItGaveUp() throws Exception {
+        ScriptedCluster cluster = cluster(GivenService.wiring(this::note), "a");
+        String advice = "An append that ran out of patience may be stored. Its number is used up.";
+        try (WatchedClient client =
+                connect(cluster, WatchedClient.AMPLE, Duration.ofMillis(150), "a")) {
+            cluster.server("a")
+                    .become(ScriptedServer.State.CUT_OFF, "is cut off from the other servers");
+            client.fail(advice, "one");
+            List<ProducerSequence> used = List.copyOf(sent);
+            sent.clear();
+            client.fail(advice, "two");
+            cluster.require(
+                    sent.stream().noneMatch(used::contains),
+                    "'two' has the sequence of 'one'.",
+                    advice);
+            cluster.require(
+                    sent.stream().distinct().count() <= 1,
+                    "The attempts of 'two' have different names.",
+                    NUMBER);
+        }
+    }
+
+    @Test
     void aRepetitionGetsTheFirstAnswer() throws IOException {
         ScriptedCluster cluster = cluster(server(), "a");
 
@@ -165,14 +188,24 @@ public abstract class RepeatingChecks extends ClientChecks {
         send(cluster, "a", 0, 0, 3, none, "same");
         send(cluster, "a", 0, 0, 4, none, "same");
         // Pairs that collide in an int, in a sum, in an XOR, or as digits in a row.
-        long[][] others = {{7, (1L << 32) + 1}, {6, 2}, {1, 7}, {1, 11}, {11, 1}};
+        long[][] others = {{7, (1L << 32) + 1}, {6, 2}, {1, 7}, {1, 11}, {11, 1}, {0, 5}, {0, 5}};
         for (int i = 0; i < others.length; i++) {
-            send(cluster, "a", others[i][0], others[i][1], 5 + i, pair, "same");
+            send(
+                    cluster,
+                    "a",
+                    others[i][0],
+                    others[i][1],
+                    5 + i,
+                    others[i][0] == 0 ? none : pair,
+                    "same");
         }
         List<String> values = List.of("", "\u00e9".repeat(40_100));
         new DirectCalls(cluster).produce("a", 0, 0, values.toArray(String[]::new));
         cluster.require(
-                cluster.server("b").records().stream().skip(10).toList().equals(values),
+                cluster.server("b").records().stream()
+                        .skip(5L + others.length)
+                        .toList()
+                        .equals(values),
                 "An empty and a long value were not stored as they were sent.",
                 "Pass the bytes of LogMachine.command(values) on unchanged.");
     }
@@ -366,7 +399,7 @@ public abstract class RepeatingChecks extends ClientChecks {
         cluster.server("c").become(ScriptedServer.State.LAGGING, "falls behind");
         send(cluster, "a", ANN, 2, 1, advice, "two");
 
-        cluster.step("c gets a snapshot from a, without a restart");
+        cluster.step("`c` gets a snapshot from `a`, without a restart");
         try {
             cluster.server("c").raft().restore(cluster.server("a").raft().save(1 << 20));
         } catch (IOException | RuntimeException failure) {
@@ -380,10 +413,14 @@ public abstract class RepeatingChecks extends ClientChecks {
     private static void restoreOnC(ScriptedCluster cluster, int readBytes, String advice) {
         try {
             cluster.step(
-                    "a takes a snapshot, of which a read returns up to %s bytes"
+                    "`a` takes a snapshot, of which a read returns up to %s bytes"
                             .formatted(readBytes));
+            cluster.server("a").raft().save(readBytes);
+            cluster.step("`a` takes a second snapshot");
             Snapshot snapshot = cluster.server("a").raft().save(readBytes);
             cluster.restart("c", Optional.of(snapshot));
+            cluster.step("`c` takes a snapshot of its own");
+            cluster.restart("c", Optional.of(cluster.server("c").raft().save(readBytes)));
         } catch (IOException | RuntimeException failure) {
             throw cluster.story("A snapshot failed with " + failure, advice, failure);
         }

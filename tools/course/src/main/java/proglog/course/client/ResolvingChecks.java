@@ -1,18 +1,13 @@
 package proglog.course.client;
 
-import io.grpc.NameResolver;
 import org.junit.jupiter.api.Test;
 import proglog.course.client.ScriptedServer.State;
 
 /// Stage resolver: the resolver tells gRPC the servers and their leader.
-public abstract class ResolvingChecks extends ChannelChecks {
-
-    /// The reader's resolver.
-    protected abstract NameResolver resolver(ResolverConfig config, NameResolver.Args args);
+public abstract class ResolvingChecks extends ResolverChecks {
 
     private WatchedChannel resolve(String... seeds) {
-        ResolverConfig config = cluster.resolverConfig(WatchedClient.AMPLE, seeds);
-        return open(args -> resolver(config, args), WatchedChannel::roundRobin, true).resolving();
+        return start(WatchedClient.AMPLE, seeds);
     }
 
     @Test
@@ -23,20 +18,16 @@ public abstract class ResolvingChecks extends ChannelChecks {
                 "a leads, b, c",
                 "Report a group for each server, with config.socketAddress() of its rpc_addr and"
                         + " with IS_LEADER.");
-        cluster.requireDeadlines("GetServers");
-        channel.channel.shutdownNow();
-        channel.settle();
-        cluster.require(
-                WatchedChannel.eventually(() -> cluster.openChannels() == 0),
-                "A channel of the resolver is still open after shutdown.",
-                "Shut down every channel that config.connect() has opened.");
+        requireRest();
     }
 
     @Test
     void passesOverADeadSeed() {
-        cluster.kill("b");
-
-        resolve("b", "c").awaitResult("a leads, b, c", "If a seed's call fails, ask the next.");
+        cluster.kill("a");
+        cluster.server("b").become(State.CLOSING, "closes each connection");
+        cluster.elect("c");
+        resolve("a", "b", "c")
+                .awaitResult("a, b, c leads", "If a seed's call fails, ask the next.");
     }
 
     @Test
@@ -52,6 +43,7 @@ public abstract class ResolvingChecks extends ChannelChecks {
         cluster.beginElection();
 
         resolve("b").awaitResult("a, b, c", "Reads need no leader, so report the servers.");
+        requireRest();
     }
 
     @Test
@@ -60,12 +52,22 @@ public abstract class ResolvingChecks extends ChannelChecks {
         cluster.kill("c");
 
         resolve("b", "c").awaitResult("an error", "Call listener.onError, or calls wait forever.");
+        requireRest();
     }
 
     @Test
     void doesNotBlockTheChannel() {
         cluster.server("b").become(State.FROZEN, "freezes");
 
-        resolve("b").settle();
+        resolve("b", "c").settle();
+    }
+
+    @Test
+    void doesNotBlockTheChannelForALaterSeed() {
+        cluster.kill("b");
+        cluster.server("c").become(State.FROZEN, "freezes");
+        WatchedChannel channel = resolve("b", "c");
+        WatchedChannel.eventually(() -> cluster.calls("GetServers c") > 0);
+        channel.settle();
     }
 }

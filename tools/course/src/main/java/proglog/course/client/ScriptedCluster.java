@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import proglog.Bytes;
@@ -135,7 +136,7 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
     }
 
     synchronized void elect(String name) {
-        step(name + " becomes the leader");
+        step("`" + name + "` becomes the leader");
         server(name).raft().catchUp();
         announce(NODES.stream().filter(node -> node.name().equals(name)).findAny());
     }
@@ -175,7 +176,7 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
     /// Starts a server again on its log: from `snapshot` if there is one, then command by command.
     synchronized void restart(String name, Optional<ScriptedRaft.Snapshot> snapshot)
             throws IOException {
-        step(name + (snapshot.isPresent() ? " restarts from a snapshot" : " restarts"));
+        step("`" + name + "`" + (snapshot.isPresent() ? " restarts from a snapshot" : " restarts"));
         server(name).boot(wiring);
         if (snapshot.isPresent()) {
             server(name).raft().restore(snapshot.get());
@@ -227,6 +228,20 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
                 "Call withDeadlineAfter(config.timeout()) for every call, also GetServers.");
     }
 
+    /// Fails if `call` makes the Raft of the server `name` turn to a majority more than `most`
+    /// times.
+    <T> T withinRounds(String name, int most, String advice, Supplier<T> call) {
+        int before = server(name).raft().rounds();
+        T result = call.get();
+        int rounds = server(name).raft().rounds() - before;
+        require(
+                rounds <= most,
+                "Barriers and proposals for that call: %s. The budget is %s."
+                        .formatted(rounds, most),
+                advice);
+        return result;
+    }
+
     synchronized void thrown(RuntimeException failure) {
         thrown = thrown == null ? failure : thrown;
     }
@@ -242,7 +257,7 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
         List<String> found = server(name).records();
         require(
                 found.equals(expected),
-                "The log of %s should be %s, but it is %s.".formatted(name, expected, found),
+                "The log of `%s` should be %s, but it is %s.".formatted(name, expected, found),
                 advice);
     }
 

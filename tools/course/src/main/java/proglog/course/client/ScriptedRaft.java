@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
@@ -29,6 +30,7 @@ final class ScriptedRaft extends StubRaft {
     private final ScriptedCluster cluster;
     private final ScriptedServer server;
     private final StateMachine<Long> machine;
+    private final AtomicInteger rounds = new AtomicInteger();
     private int applied; // how many of the cluster's commands
 
     /// The state of a machine after `applied` commands.
@@ -56,6 +58,7 @@ final class ScriptedRaft extends StubRaft {
 
     @Override
     protected CompletableFuture<Long> replicate(Bytes command) {
+        rounds.incrementAndGet();
         synchronized (cluster) {
             if (server.isCutOff()) {
                 return CompletableFuture.failedFuture(
@@ -63,6 +66,11 @@ final class ScriptedRaft extends StubRaft {
             }
             return CompletableFuture.completedFuture(cluster.commit(command, this));
         }
+    }
+
+    /// Its proposals and barriers so far. Each costs a real Raft a round trip to a majority.
+    int rounds() {
+        return rounds.get();
     }
 
     /// Applies the committed commands that are missing here, and returns the last result.
@@ -100,10 +108,13 @@ final class ScriptedRaft extends StubRaft {
 
     @Override
     protected CompletableFuture<Void> confirm() {
+        boolean timesOut = rounds.incrementAndGet() % 2 == 0; // a real one fails in both ways
         return CompletableFuture.runAsync(
                 () -> {
                     if (server.isCutOff()) {
-                        throw new LogUnavailableException("no majority has responded");
+                        throw timesOut
+                                ? new OutcomeUnknownException("no majority has responded")
+                                : new LogUnavailableException("no majority has responded");
                     }
                     catchUp();
                 },

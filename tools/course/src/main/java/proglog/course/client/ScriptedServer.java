@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.util.MutableHandlerRegistry;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,6 +35,8 @@ final class ScriptedServer implements ServerInterceptor {
         FROZEN,
         /// As if frozen, but its calls time out at once, so that a check need not wait.
         TIMING_OUT,
+        /// Its connection closes while a request is written.
+        CLOSING,
         DEAD
     }
 
@@ -101,7 +104,7 @@ final class ScriptedServer implements ServerInterceptor {
 
     void become(State next, String step) {
         state = next;
-        cluster.step(name() + " " + step);
+        cluster.step("`" + name() + "` " + step);
     }
 
     Leadership leadership() {
@@ -126,7 +129,7 @@ final class ScriptedServer implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String method = String.valueOf(call.getMethodDescriptor().getBareMethodName());
-        String step = "a client calls %s on %s: ".formatted(method, name());
+        String step = "a client calls %s on `%s`: ".formatted(method, name());
         cluster.called(method, name());
         Status refused = method.startsWith("Produce") ? refusal : null;
         if (state == State.FROZEN) {
@@ -134,6 +137,9 @@ final class ScriptedServer implements ServerInterceptor {
         } else if (state == State.TIMING_OUT) {
             cluster.step(step + Status.Code.DEADLINE_EXCEEDED);
             call.close(Status.DEADLINE_EXCEEDED, new Metadata());
+        } else if (state == State.CLOSING) {
+            cluster.step(step + "UNKNOWN, caused by a ClosedChannelException");
+            call.close(Status.UNKNOWN.withCause(new ClosedChannelException()), new Metadata());
         } else if (state == State.DEAD || refused != null) {
             Status status = refused == null ? Status.UNAVAILABLE : refused;
             cluster.step(step + status.getCode());

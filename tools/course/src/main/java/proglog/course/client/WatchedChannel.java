@@ -49,6 +49,9 @@ final class WatchedChannel implements AutoCloseable {
     /// What the resolver has reported: `a, b leads, c`, or `an error`.
     final List<String> results = new CopyOnWriteArrayList<>();
 
+    /// What the balancer has returned for the last result.
+    volatile Status verdict = Status.OK;
+
     private final String name = "mylog" + UUID.randomUUID(); // gRPC's registries are global
     private final CompletableFuture<SynchronizationContext> context = new CompletableFuture<>();
     private final NameResolverProvider resolvers;
@@ -96,12 +99,16 @@ final class WatchedChannel implements AutoCloseable {
             public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
                 var servers = resolved.getAddresses().stream().map(WatchedChannel.this::text);
                 results.add(String.join(", ", servers.sorted().toList()));
-                return balancer.acceptResolvedAddresses(resolved);
+                verdict = balancer.acceptResolvedAddresses(resolved);
+                return verdict;
             }
 
             @Override
             public void handleNameResolutionError(Status error) {
-                results.add("an error");
+                results.add(
+                        error.getCode() == Status.Code.UNAVAILABLE
+                                ? "an error"
+                                : error.getCode() + " instead of UNAVAILABLE");
                 balancer.handleNameResolutionError(error);
             }
 

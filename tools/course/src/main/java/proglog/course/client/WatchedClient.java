@@ -26,12 +26,37 @@ record WatchedClient(ScriptedCluster cluster, Client client) implements AutoClos
         try {
             long offset = run(advice, values);
             cluster.step("the append returns " + offset);
+            cluster.require(
+                    cluster.openChannels() <= 2L * ScriptedCluster.NODES.size(),
+                    "The client has %s open channels to three servers."
+                            .formatted(cluster.openChannels()),
+                    "Keep one channel for each server, or shut down a channel that you replace.");
             return offset;
         } catch (ExecutionException failure) {
             cluster.step("the append throws " + failure.getCause());
             throw cluster.story(
                     "An append failed that should succeed.", advice, failure.getCause());
         }
+    }
+
+    /// Appends so often at a leader that the client has found already.
+    void appendCheaply(int appends) throws InterruptedException {
+        String advice = "Remember the leader, so that an append costs one call.";
+        long before = cluster.calls("");
+        int channels = cluster.channels();
+        for (int i = 0; i < appends; i++) {
+            append(advice, "more");
+        }
+        long calls = cluster.calls("") - before;
+        // A client that has asked all servers at once may have two calls still on their way.
+        cluster.require(
+                calls <= appends + 2,
+                "%s appends at the same leader made %s calls.".formatted(appends, calls),
+                advice);
+        cluster.require(
+                cluster.channels() == channels,
+                "%s appends at the same leader opened further channels.".formatted(appends),
+                "A channel is a connection. Keep it for the next call to that server.");
     }
 
     /// Appends `value`, which must fail, and returns the failure.
@@ -51,7 +76,9 @@ record WatchedClient(ScriptedCluster cluster, Client client) implements AutoClos
 
     private long run(String advice, String... values)
             throws ExecutionException, InterruptedException {
-        cluster.step("the program appends " + List.of(values));
+        cluster.step(
+                "the program appends "
+                        + (values.length > 9 ? values.length + " values" : List.of(values)));
         List<byte[]> bytes =
                 Arrays.stream(values).map(value -> value.getBytes(ISO_8859_1)).toList();
         FutureTask<Long> append = new FutureTask<>(() -> client.append(bytes));
@@ -79,5 +106,10 @@ record WatchedClient(ScriptedCluster cluster, Client client) implements AutoClos
     @Override
     public void close() {
         client.close();
+        cluster.require(
+                cluster.openChannels() == 0,
+                "Channels that are still open after close: %s.".formatted(cluster.openChannels()),
+                "Each call of config.connect() opens a channel. Shut all down, also those to dead"
+                        + " servers and to earlier leaders.");
     }
 }
