@@ -1,5 +1,6 @@
 package proglog.course.http;
 
+import java.util.concurrent.Semaphore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpHandler;
@@ -31,9 +32,10 @@ final class Curl implements AutoCloseable {
     private final HttpServer server;
     private final HttpClient client;
     private final List<Throwable> thrown; // by the handler; the JDK's server would hide them
-    private final List<String> steps = new ArrayList<>();
+    private final Semaphore handled; // a permit for each call of the handler that has ended
+private final List<String> steps = new ArrayList<>();
 
-    private Curl(HttpServer server, HttpClient client, List<Throwable> thrown) {
+    private Curl(HttpServer server, HttpClient client, List<Throwable> thrown, Semaphore handled) { this.handled = handled;
         this.server = server;
         this.client = client;
         this.thrown = thrown;
@@ -41,7 +43,8 @@ final class Curl implements AutoCloseable {
 
     static Curl serve(HttpHandler handler) throws IOException {
         List<Throwable> thrown = new CopyOnWriteArrayList<>();
-        HttpServer server =
+        Semaphore handled = new Semaphore(0);
+HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.createContext(
                 "/",
@@ -51,7 +54,7 @@ final class Curl implements AutoCloseable {
                     } catch (IOException | RuntimeException failure) {
                         thrown.add(failure);
                         throw failure;
-                    }
+                    } finally { handled.release(); }
                 });
         server.setExecutor(Thread::startVirtualThread);
         server.start();
@@ -60,7 +63,7 @@ final class Curl implements AutoCloseable {
                         .version(HttpClient.Version.HTTP_1_1)
                         .proxy(HttpClient.Builder.NO_PROXY)
                         .build();
-        return new Curl(server, client, thrown);
+        return new Curl(server, client, thrown, handled);
     }
 
     Answer call(String method, String path, String body) throws InterruptedException {
@@ -77,9 +80,10 @@ final class Curl implements AutoCloseable {
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
                         .build();
         try {
-            HttpResponse<String> response =
-                    client.sendAsync(request, HttpResponse.BodyHandlers.ofString(UTF_8))
-                            .get(5, TimeUnit.SECONDS);
+            var pending = client.sendAsync(request, HttpResponse.BodyHandlers.ofString(UTF_8));
+// The first request loads Jackson, which takes a busy machine seconds. So the time for the response counts from the handler's end.
+var _ = handled.tryAcquire(30, TimeUnit.SECONDS);
+HttpResponse<String> response = pending.get(5, TimeUnit.SECONDS);
             steps.add(
                     "%s  ->  %s %s"
                             .formatted(
