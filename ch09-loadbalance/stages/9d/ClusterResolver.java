@@ -53,7 +53,8 @@ public final class ClusterResolver extends NameResolver {
         if (isShutDown) {
             return;
         }
-        if (call.state() == Future.State.SUCCESS) {
+        // A server that has not joined yet lists nobody.
+if (call.state() == Future.State.SUCCESS && !call.resultNow().getServersList().isEmpty()) {
             List<EquivalentAddressGroup> groups =
                     call.resultNow().getServersList().stream()
                             .map(server -> group(server, server.getIsLeader()))

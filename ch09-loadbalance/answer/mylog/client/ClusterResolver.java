@@ -86,7 +86,8 @@ public final class ClusterResolver extends NameResolver {
         if (channel == null) {
             return;
         }
-        if (call.state() == Future.State.SUCCESS) {
+        // A server that has not joined yet lists nobody.
+if (call.state() == Future.State.SUCCESS && !call.resultNow().getServersList().isEmpty()) {
             responses.add(call.resultNow());
             call.resultNow().getServersList().forEach(server -> meet(server.getRpcAddr()));
         }

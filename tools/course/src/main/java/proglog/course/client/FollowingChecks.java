@@ -133,7 +133,20 @@ public abstract class FollowingChecks extends ClientChecks {
     }
 
     @Test
-    void keepsAddressesThatAServerDoesNotList() throws Exception {
+    void learnsFromAnyListWhateverItKnowsAlready() throws Exception {
+String advice = "`a` has listed `c`, and only `c` knows the leader. Add each listed address that you lack.";
+for (String seeds : List.of("a", "a b")) {
+for (String listed : List.of("c", "a c", "b c", "a b c")) {
+ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
+cluster.changeVoters(listed.split(" "));
+cluster.beginElection();
+List.of("a", "b").forEach(name -> cluster.server(name).become(State.CUT_OFF, "does not hear who wins"));
+cluster.elect("c");
+try (WatchedClient client = connect(cluster, AMPLE, Duration.ofSeconds(4), seeds.split(" "))) { client.append(advice, "one"); }
+}}}
+
+@Test
+void keepsAddressesThatAServerDoesNotList() throws Exception {
         survives(
                 "A server's list may be out of date. Add it to the addresses that you know, and"
                         + " forget none.",

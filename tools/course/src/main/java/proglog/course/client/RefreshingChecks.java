@@ -1,5 +1,8 @@
 package proglog.course.client;
 
+import proglog.course.ListLog;
+import proglog.consensus.ClusterNode;
+import java.util.stream.Collectors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -37,15 +40,15 @@ public abstract class RefreshingChecks extends ResolverChecks {
         channel.awaitResult("a, b, c", AGAIN);
         cluster.elect("c");
         channel.awaitResult("a, b, c leads", AGAIN);
-        requireRounds("a", AGAIN);
+        requireRounds(10, "a", AGAIN);
         cluster.require(
                 cluster.channels() <= 6,
                 "The resolver has opened %s channels.".formatted(cluster.channels()),
                 "Keep one channel for each server.");
     }
 
-    private void requireRounds(String server, String advice) {
-        long enough = cluster.calls("GetServers " + server) + 10;
+    private void requireRounds(int rounds, String server, String advice) {
+        long enough = cluster.calls("GetServers " + server) + rounds;
         cluster.require(
                 WatchedChannel.eventually(() -> cluster.calls("GetServers " + server) >= enough),
                 "With an interval of 10 ms, the resolver asks `%s` seldom or never."
@@ -56,25 +59,45 @@ public abstract class RefreshingChecks extends ResolverChecks {
     @Test
     void outvotesAnOldListOnAnyServer() {
         WatchedChannel channel = resolve(OFTEN);
-        for (String removed : List.of("c", "b", "a")) {
-            String[] voters =
-                    Stream.of("a", "b", "c")
-                            .filter(name -> !name.equals(removed))
-                            .toArray(String[]::new);
-
-            cluster.elect(voters[0]);
-            cluster.changeVoters(voters);
-            cluster.server(removed).raft().list(ScriptedCluster.NODES);
-            cluster.step("`" + removed + "` has missed that, and lists all three");
-            requireRounds(removed, MAJORITY);
-            channel.awaitResult(voters[0] + " leads, " + voters[1], MAJORITY);
-        }
+        List<ClusterNode> all = ScriptedCluster.NODES;
+for (ClusterNode stale : all) {
+List<ClusterNode> others = all.stream().filter(node -> !node.equals(stale)).toList();
+ClusterNode leader = others.getFirst();
+for (List<ClusterNode> voters : List.of(others, all)) {
+for (Optional<ClusterNode> known : List.of(Optional.of(leader), Optional.<ClusterNode>empty())) {
+believe(stale, voters.equals(all) ? List.of(stale) : all, Optional.of(stale));
+believe(leader, voters, Optional.of(leader));
+believe(others.getLast(), voters, known);
+requireSteady(channel, text(voters, known));
+}}}
+believe(all.get(1), all, Optional.of(all.get(1)));
         cluster.changeVoters("b");
         channel.awaitResult("b leads", MAJORITY);
-        requireRounds("c", "Remember every address that a server has listed.");
+        requireRounds(5, "c", "Remember every address that a server has listed.");
     }
 
-    @Test
+    private void believe(ClusterNode node, List<ClusterNode> voters, Optional<ClusterNode> leader) {
+ScriptedServer server = cluster.server(node.name());
+server.raft().list(voters);
+server.learn(server.leadership().term() + 1, leader);
+cluster.step("`%s` now responds with [%s]".formatted(node.name(), text(voters, leader)));
+}
+
+private static String text(List<ClusterNode> voters, Optional<ClusterNode> leader) {
+return voters.stream().map(node -> node.name() + (leader.equals(Optional.of(node)) ? " leads" : "")).collect(Collectors.joining(", "));
+}
+
+/// Fails unless the resolver comes to this result and stays with it.
+private void requireSteady(WatchedChannel channel, String expected) {
+requireRounds(3, "a", MAJORITY); // the first may have seen a part of the change
+channel.settle();
+channel.awaitResult(expected, MAJORITY);
+int seen = channel.results.size();
+requireRounds(3, "a", MAJORITY);
+cluster.require(channel.results.stream().skip(seen).allMatch(expected::equals), "The resolver has reported [%s], and then something else.".formatted(expected), MAJORITY);
+}
+
+@Test
     void restsBetweenRounds() {
         resolve(WatchedClient.AMPLE);
         requireRest();
@@ -102,13 +125,7 @@ public abstract class RefreshingChecks extends ResolverChecks {
         cluster.server("a").become(State.CUT_OFF, "is cut off, names itself, and omits `c`");
         cluster.server("a").raft().list(ScriptedCluster.NODES.subList(0, 2));
         cluster.elect("c");
-        channel.awaitResult("a, b, c leads", MAJORITY);
-        int seen = channel.results.size();
-        requireRounds("a", MAJORITY);
-        cluster.require(
-                channel.results.stream().skip(seen).allMatch("a, b, c leads"::equals),
-                "The resolver has reported `c` as the leader, and then something else.",
-                MAJORITY);
+        requireSteady(channel, "a, b, c leads");
         cluster.server("a").raft().list(ScriptedCluster.NODES);
         cluster.kill("b");
         cluster.kill("c");

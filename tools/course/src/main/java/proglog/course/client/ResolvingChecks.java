@@ -23,11 +23,11 @@ public abstract class ResolvingChecks extends ResolverChecks {
 
     @Test
     void passesOverADeadSeed() {
-        cluster.kill("a");
+
         cluster.server("b").become(State.CLOSING, "closes each connection");
-        cluster.elect("c");
-        resolve("a", "b", "c")
-                .awaitResult("a, b, c leads", "If a seed's call fails, ask the next.");
+
+        resolve("d", "b", "c")
+                .awaitResult("a leads, b, c", "If a seed's call fails, ask the next.");
     }
 
     @Test

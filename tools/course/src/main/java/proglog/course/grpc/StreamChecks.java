@@ -141,10 +141,12 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    void sendsBatchesToAConsumerThatAsksForThem() throws Exception {
+    void sendsBatchesToAConsumerThatAsksForThem() throws Exception { for (int batchBytes : List.of(8, 1, Integer.MAX_VALUE, Integer.MIN_VALUE, -1)) { sendBatches(batchBytes); } }
+
+private void sendBatches(int batchBytes) throws Exception {
         String advice =
                 "If max_batch_bytes is not 0, fill the field batches, not record, and set each"
-                        + " batch's first_offset.";
+                        + " batch's first_offset. A large uint32 is a negative int.";
         try (Scene scene = start()) {
             scene.fill("a", "b", "", "longer than the 8 bytes", "e");
             List<String> expected = List.of("1=b", "2=", "3=longer than the 8 bytes", "4=e");
@@ -152,7 +154,7 @@ public abstract class StreamChecks extends ServiceChecks {
             var consumer =
                     scene.call(
                             getConsumeStreamMethod(),
-                            consume(1).toBuilder().setMaxBatchBytes(8).build());
+                            consume(1).toBuilder().setMaxBatchBytes(batchBytes).build());
 
             List<String> found = new ArrayList<>();
             while (found.size() < expected.size()) {
