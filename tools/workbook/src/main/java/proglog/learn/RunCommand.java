@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +18,15 @@ import java.util.stream.Stream;
 /// The shell script runs the program in its own place, so that `kill -9` reaches the program. For
 /// that it names a file in `PROGLOG_RUN`, and gets the folder and Java's arguments there.
 record RunCommand(Project project, PrintStream out) {
+
+    // By chapter and first argument. They join several chapters, and run whatever `Main` a project
+    // has.
+    private static final Map<String, String> PROGRAMS =
+            Map.of(
+                    "3 serve",
+                    "proglog.course.storage.DurableServer",
+                    "9 cluster",
+                    "proglog.course.client.ClientCluster");
 
     private static final String GROWN_SERVER = "proglog.course.layers.GrownServer";
 
@@ -55,7 +66,8 @@ record RunCommand(Project project, PrintStream out) {
         java.addAll(layerFlags(stages.getFirst().chapter()));
         ClassPath classes = project.compiled(project.library(out), stages, out);
         java.addAll(List.of("-cp", classes.toString()));
-        java.addAll(program(stages.getFirst().chapter(), folder));
+        Chapter chapter = stages.getFirst().chapter();
+        java.addAll(given(chapter, arguments).map(List::of).orElse(program(chapter, folder)));
         java.addAll(arguments);
         out.flush();
         try {
@@ -95,6 +107,12 @@ record RunCommand(Project project, PrintStream out) {
         String named = System.getenv().getOrDefault("PROGLOG_CERTS", "");
         Path certs = project.root().resolve(named.isEmpty() ? "certs" : named);
         return List.of("-Dproglog.course.finished=" + finished, "-Dproglog.course.certs=" + certs);
+    }
+
+    private static Optional<String> given(Chapter chapter, List<String> arguments) {
+        return arguments.stream()
+                .findFirst()
+                .map(word -> PROGRAMS.get(chapter.number() + " " + word));
     }
 
     // As in an argument file of `java`.

@@ -4,7 +4,6 @@ import io.grpc.LoadBalancer;
 import io.grpc.LoadBalancerProvider;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
-import io.grpc.inprocess.InProcessSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.util.Collection;
@@ -19,10 +18,15 @@ final class Providers {
     static final class OfResolver extends NameResolverProvider {
 
         private final String scheme;
+        private final Class<? extends SocketAddress> addresses;
         private final Function<NameResolver.Args, NameResolver> resolver;
 
-        OfResolver(String scheme, Function<NameResolver.Args, NameResolver> resolver) {
+        OfResolver(
+                String scheme,
+                Class<? extends SocketAddress> addresses,
+                Function<NameResolver.Args, NameResolver> resolver) {
             this.scheme = scheme;
+            this.addresses = addresses;
             this.resolver = resolver;
         }
 
@@ -38,7 +42,7 @@ final class Providers {
 
         @Override
         public Collection<Class<? extends SocketAddress>> getProducedSocketAddressTypes() {
-            return Set.of(InProcessSocketAddress.class);
+            return Set.of(addresses);
         }
 
         @Override

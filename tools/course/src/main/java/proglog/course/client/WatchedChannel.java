@@ -18,6 +18,7 @@ import io.grpc.NameResolverRegistry;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessSocketAddress;
 import java.io.ByteArrayInputStream;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -69,7 +70,7 @@ final class WatchedChannel implements AutoCloseable {
                 new ScheduledThreadPoolExecutor(
                         1, hasTime ? Thread.ofVirtual().factory() : _ -> null);
         timers.setRemoveOnCancelPolicy(true);
-        resolvers = new Providers.OfResolver(name, resolver);
+        resolvers = new Providers.OfResolver(name, InProcessSocketAddress.class, resolver);
         balancers =
                 new Providers.OfBalancer(
                         name,

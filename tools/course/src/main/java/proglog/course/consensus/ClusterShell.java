@@ -3,6 +3,7 @@ package proglog.course.consensus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -20,11 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.consensus.Consensus;
 import proglog.course.Engines;
+import proglog.course.Log;
 import proglog.course.layers.Layers;
 import proglog.v1.ConsumeRequest;
 import proglog.v1.LogGrpc;
@@ -32,11 +36,18 @@ import proglog.v1.ProduceRequest;
 
 /// `./learn run 8 cluster`: a process for each [ServingNode], and a prompt at which the reader is
 /// their client and their operator. For one thread, and the hook that ends the processes.
-final class ClusterShell {
+public final class ClusterShell {
+
+    /// A command that a later chapter adds, or puts in the place of one of the same name.
+    ///
+    /// @param help its line in the help
+    /// @param action gets the words after the name, and returns what to print
+    public record Command(String help, Function<List<String>, String> action) {}
 
     private static final String HELP =
             """
             append VALUE...   appends through the leader
+            send NODE VALUE   appends at that node, as a client with only its address would
             read [TIMES]      reads the leader's last records, after a barrier
             status            shows each node
             kill NODE         as kill -9 does; NODE is a name from a to e, or leader
@@ -49,16 +60,22 @@ final class ClusterShell {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int SHOWN = 10; // records
 
+    private final String main;
+    private final Map<String, Command> commands;
     private final Path folder;
     private final Map<String, NodeProcess> nodes = new ConcurrentSkipListMap<>();
 
-    private ClusterShell(Path folder) {
+    private ClusterShell(String main, Map<String, Command> commands, Path folder) {
+        this.main = main;
+        this.commands = commands;
         this.folder = folder;
     }
 
     /// Starts a new cluster, and obeys standard input until it ends.
-    static void run() throws IOException {
-        var shell = new ClusterShell(Files.createTempDirectory("mylog"));
+    ///
+    /// @param main the class of the nodes' processes, which gets the arguments `node NAME FOLDER`
+    public static void run(String main, Map<String, Command> commands) throws IOException {
+        var shell = new ClusterShell(main, commands, Files.createTempDirectory("mylog"));
         Runtime.getRuntime().addShutdownHook(new Thread(shell::end));
         Engines.certificates(shell.folder.resolve("certs"));
         try {
@@ -83,6 +100,20 @@ final class ClusterShell {
         }
     }
 
+    /// Makes this process the node `name` of the cluster in `folder`.
+    public static void serve(
+            Demo parts,
+            BiFunction<Consensus<Long>, Log, BindableService> service,
+            String name,
+            Path folder) {
+        ServingNode.run(parts, service, name, folder);
+    }
+
+    /// Where the node `name` serves clients.
+    public static String addressOf(String name) {
+        return ServingNode.addresses(name).rpcAddress();
+    }
+
     private static String prompt(BufferedReader in) throws IOException {
         IO.print("mylog> ");
         String line = Optional.ofNullable(in.readLine()).orElse("quit").strip();
@@ -94,9 +125,15 @@ final class ClusterShell {
 
     private void obey(List<String> words) throws IOException {
         List<String> rest = words.subList(1, words.size());
+        Command added = commands.get(words.getFirst());
+        if (added != null) {
+            IO.println(added.action().apply(rest));
+            return;
+        }
         switch (words.getFirst()) {
             case "" -> {}
             case "append" -> IO.println(atLeader(leader -> append(leader, rest)));
+            case "send" -> send(rest);
             case "read" -> read(rest.isEmpty() ? "1" : String.join(" ", rest));
             case "status" -> nodes.values().forEach(ClusterShell::show);
             case "kill" -> kill(name(rest));
@@ -104,8 +141,23 @@ final class ClusterShell {
                     start(rest.isEmpty() ? List.copyOf(nodes.keySet()) : List.of(name(rest)));
             case "add" -> add(name(rest));
             case "remove" -> remove(name(rest));
-            default -> IO.println(HELP);
+            default -> help();
         }
+    }
+
+    private void help() {
+        commands.values().stream().map(Command::help).sorted().forEach(IO::println);
+        HELP.lines()
+                .filter(line -> !commands.containsKey(line.split(" ", 2)[0]))
+                .forEach(IO::println);
+    }
+
+    private void send(List<String> words) {
+        NodeProcess node = words.size() < 2 ? null : nodes.get(name(words.subList(0, 1)));
+        if (node == null) {
+            throw new IllegalArgumentException("send takes a node of the cluster, and a value");
+        }
+        IO.println(append(node, words.subList(1, words.size())));
     }
 
     private String name(List<String> words) {
@@ -128,7 +180,7 @@ final class ClusterShell {
         List<NodeProcess> started = new ArrayList<>();
         for (String name : names) {
             if (running(name).isEmpty()) {
-                started.add(NodeProcess.start(name, folder));
+                started.add(NodeProcess.start(main, name, folder));
                 nodes.put(name, started.getLast());
             }
         }

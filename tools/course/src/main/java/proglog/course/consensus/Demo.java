@@ -1,5 +1,6 @@
 package proglog.course.consensus;
 
+import io.grpc.BindableService;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -19,6 +21,7 @@ import proglog.consensus.EngineKind;
 import proglog.consensus.StateMachine;
 import proglog.course.ListLog;
 import proglog.course.Log;
+import proglog.course.ReadersClass;
 import proglog.course.Workspace;
 import proglog.raft.Scenes;
 
@@ -78,9 +81,15 @@ public record Demo(
             case "jraft", "8i jraft" -> cluster(EngineKind.JRAFT);
             case "course", "8i course", "8i" -> cluster(EngineKind.COURSE);
             case String stage when STAGES.contains(stage) -> scene(stage).forEach(IO::println);
-            case "cluster" -> ClusterShell.run();
+            case "cluster" -> ClusterShell.run("mylog.consensus.Main", Map.of());
             case String _ when words.size() == 3 && words.getFirst().equals("node") ->
-                    ServingNode.run(this, words.get(1), Path.of(words.get(2)));
+                    ServingNode.run(
+                            this,
+                            (_, log) ->
+                                    new ReadersClass("grpc.LogService")
+                                            .create(BindableService.class, log),
+                            words.get(1),
+                            Path.of(words.get(2)));
             case "help" -> IO.println(USAGE);
             default -> {
                 System.err.println(USAGE);

@@ -35,7 +35,7 @@ final class NodeProcess {
     }
 
     /// Its first [#response] comes when it serves clients.
-    static NodeProcess start(String name, Path folder) throws IOException {
+    static NodeProcess start(String main, String name, Path folder) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -44,7 +44,7 @@ final class NodeProcess {
         command.addAll(Layers.flags());
         // The engine would warn of each call to a node that was killed on purpose.
         command.add("-Dmylog.logging=" + System.getProperty("mylog.logging", "OFF"));
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "mylog.consensus.Main"));
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", main));
         command.addAll(List.of("node", name, folder.toString()));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
@@ -55,9 +56,13 @@ record ServingNode(Consensus<Long> raft, Log log, Layers layers) {
 
     /// Runs the node `name` of the cluster in `folder`, and ends this process. Nothing is closed,
     /// since a node has to survive being killed anyway.
-    static void run(Demo parts, String name, Path folder) {
+    static void run(
+            Demo parts,
+            BiFunction<Consensus<Long>, Log, BindableService> service,
+            String name,
+            Path folder) {
         try {
-            ServingNode node = start(parts, name, folder);
+            ServingNode node = start(parts, service, name, folder);
             Thread.ofVirtual().name("watch").start(node::watch);
             IO.println(DONE + String.join("; ", node.layers.description()));
             new BufferedReader(new InputStreamReader(System.in, UTF_8))
@@ -65,13 +70,17 @@ record ServingNode(Consensus<Long> raft, Log log, Layers layers) {
                     .map(node::answer)
                     .forEach(IO::println);
             Runtime.getRuntime().halt(0);
-        } catch (IOException | ReflectiveOperationException | RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             stop(e.toString());
         }
     }
 
-    private static ServingNode start(Demo parts, String name, Path folder)
-            throws IOException, ReflectiveOperationException {
+    private static ServingNode start(
+            Demo parts,
+            BiFunction<Consensus<Long>, Log, BindableService> service,
+            String name,
+            Path folder)
+            throws IOException {
         Path home = folder.resolve(name);
         Layers layers = Layers.open(port(name) + 3);
         Log local =
@@ -89,20 +98,12 @@ record ServingNode(Consensus<Long> raft, Log log, Layers layers) {
                         parts.machine().apply(local));
         Log log = parts.replicated().apply(raft, local);
         layers.server(new InetSocketAddress(LOOPBACK, port(name)))
-                .addService(service(log))
+                .addService(service.apply(raft, log))
                 .build()
                 .start();
         var seeds = FOUNDERS.stream().map(one -> new InetSocketAddress(LOOPBACK, port(one) + 1));
         var _ = layers.join(name, port(name) + 1, seeds.toList(), addresses(name).rpcAddress());
         return new ServingNode(raft, log, layers);
-    }
-
-    // By its name, since the `Main` of a reader's project is never replaced.
-    private static BindableService service(Log log) throws ReflectiveOperationException {
-        return Class.forName("mylog.grpc.LogService")
-                .asSubclass(BindableService.class)
-                .getConstructor(Log.class)
-                .newInstance(log);
     }
 
     private void watch() {

@@ -86,6 +86,11 @@ public final class Layers implements Closeable {
 
     /// A channel to such a server at `host:port`. With TLS, its client is `root`.
     public static ManagedChannel connect(String address) {
+        return channel(address).build();
+    }
+
+    /// The same for any target, before it is built.
+    public static NettyChannelBuilder channel(String address) {
         Part.Call forRoot =
                 type ->
                         type.getMethod("forClient", Path.class, String.class)
@@ -96,8 +101,7 @@ public final class Layers implements Closeable {
                             ? Part.TLS.make(ChannelCredentials.class, forRoot)
                             : Optional.empty();
             return NettyChannelBuilder.forTarget(
-                            address, tls.orElseGet(InsecureChannelCredentials::create))
-                    .build();
+                    address, tls.orElseGet(InsecureChannelCredentials::create));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
