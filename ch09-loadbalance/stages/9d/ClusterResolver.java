@@ -54,7 +54,7 @@ public final class ClusterResolver extends NameResolver {
             return;
         }
         // A server that has not joined yet lists nobody.
-if (call.state() == Future.State.SUCCESS && !call.resultNow().getServersList().isEmpty()) {
+        if (call.state() == Future.State.SUCCESS && !call.resultNow().getServersList().isEmpty()) {
             List<EquivalentAddressGroup> groups =
                     call.resultNow().getServersList().stream()
                             .map(server -> group(server, server.getIsLeader()))

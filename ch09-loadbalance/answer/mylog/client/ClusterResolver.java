@@ -87,7 +87,7 @@ public final class ClusterResolver extends NameResolver {
             return;
         }
         // A server that has not joined yet lists nobody.
-if (call.state() == Future.State.SUCCESS && !call.resultNow().getServersList().isEmpty()) {
+        if (call.state() == Future.State.SUCCESS && !call.resultNow().getServersList().isEmpty()) {
             responses.add(call.resultNow());
             call.resultNow().getServersList().forEach(server -> meet(server.getRpcAddr()));
         }

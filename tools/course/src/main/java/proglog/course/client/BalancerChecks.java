@@ -32,6 +32,7 @@ abstract class BalancerChecks extends ChannelChecks {
     final Map<LoadBalancer.Subchannel, String> serverOf = new ConcurrentHashMap<>();
     final AtomicInteger refreshes = new AtomicInteger();
     final List<LoadBalancer.SubchannelPicker> pickers = new CopyOnWriteArrayList<>();
+    private final Set<LoadBalancer.Subchannel> requested = ConcurrentHashMap.newKeySet();
     WatchedChannel channel;
     private NameResolver.@Nullable Listener2 listener;
 
@@ -65,6 +66,10 @@ abstract class BalancerChecks extends ChannelChecks {
                 channel.verdict.isOk(),
                 "acceptResolvedAddresses returns %s.".formatted(channel.verdict.getCode()),
                 "Return Status.OK, also for a result without a leader.");
+        cluster.require(
+                requested.containsAll(created),
+                "A subchannel does not connect until a call waits for it.",
+                "Start each subchannel and request its connection.");
     }
 
     final void report(StatusOr<List<EquivalentAddressGroup>> result) {
@@ -164,6 +169,12 @@ abstract class BalancerChecks extends ChannelChecks {
                             @Override
                             protected LoadBalancer.Subchannel delegate() {
                                 return real;
+                            }
+
+                            @Override
+                            public void requestConnection() {
+                                requested.add(real);
+                                real.requestConnection();
                             }
 
                             @Override

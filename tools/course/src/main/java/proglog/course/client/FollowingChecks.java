@@ -134,19 +134,29 @@ public abstract class FollowingChecks extends ClientChecks {
 
     @Test
     void learnsFromAnyListWhateverItKnowsAlready() throws Exception {
-String advice = "`a` has listed `c`, and only `c` knows the leader. Add each listed address that you lack.";
-for (String seeds : List.of("a", "a b")) {
-for (String listed : List.of("c", "a c", "b c", "a b c")) {
-ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
-cluster.changeVoters(listed.split(" "));
-cluster.beginElection();
-List.of("a", "b").forEach(name -> cluster.server(name).become(State.CUT_OFF, "does not hear who wins"));
-cluster.elect("c");
-try (WatchedClient client = connect(cluster, AMPLE, Duration.ofSeconds(4), seeds.split(" "))) { client.append(advice, "one"); }
-}}}
+        String advice =
+                "`a` has listed `c`, and only `c` knows the leader. Add each listed address that"
+                        + " you lack.";
+        for (String seeds : List.of("a", "a b")) {
+            for (String listed : List.of("c", "a c", "b c", "a b c")) {
+                ScriptedCluster cluster = cluster(GivenService.wiring(), "a");
+                cluster.changeVoters(listed.split(" "));
+                cluster.beginElection();
+                List.of("a", "b")
+                        .forEach(name ->
+                                cluster.server(name)
+                                        .become(State.CUT_OFF, "does not hear who wins"));
+                cluster.elect("c");
+                try (WatchedClient client =
+                        connect(cluster, AMPLE, Duration.ofSeconds(4), seeds.split(" "))) {
+                    client.append(advice, "one");
+                }
+            }
+        }
+    }
 
-@Test
-void keepsAddressesThatAServerDoesNotList() throws Exception {
+    @Test
+    void keepsAddressesThatAServerDoesNotList() throws Exception {
         survives(
                 "A server's list may be out of date. Add it to the addresses that you know, and"
                         + " forget none.",
@@ -331,7 +341,9 @@ void keepsAddressesThatAServerDoesNotList() throws Exception {
     /// The milliseconds between calls that are `apart`.
     private static LongStream gaps(List<Call> calls, int apart) {
         return IntStream.range(apart, calls.size())
-                .mapToLong(i -> (calls.get(i).nanos() - calls.get(i - apart).nanos()) / 1_000_000);
+                .mapToLong(i ->
+                        (calls.get(i).pauseNanos() - calls.get(i - apart).pauseNanos())
+                                / 1_000_000);
     }
 
     @Test

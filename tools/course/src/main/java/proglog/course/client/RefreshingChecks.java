@@ -1,15 +1,14 @@
 package proglog.course.client;
 
-import proglog.course.ListLog;
-import proglog.consensus.ClusterNode;
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import proglog.Deadline;
+import proglog.consensus.ClusterNode;
 import proglog.course.client.ScriptedServer.State;
 
 /// Stage refresh: the resolver follows the leader.
@@ -60,44 +59,52 @@ public abstract class RefreshingChecks extends ResolverChecks {
     void outvotesAnOldListOnAnyServer() {
         WatchedChannel channel = resolve(OFTEN);
         List<ClusterNode> all = ScriptedCluster.NODES;
-for (ClusterNode stale : all) {
-List<ClusterNode> others = all.stream().filter(node -> !node.equals(stale)).toList();
-ClusterNode leader = others.getFirst();
-for (List<ClusterNode> voters : List.of(others, all)) {
-for (Optional<ClusterNode> known : List.of(Optional.of(leader), Optional.<ClusterNode>empty())) {
-believe(stale, voters.equals(all) ? List.of(stale) : all, Optional.of(stale));
-believe(leader, voters, Optional.of(leader));
-believe(others.getLast(), voters, known);
-requireSteady(channel, text(voters, known));
-}}}
-believe(all.get(1), all, Optional.of(all.get(1)));
+        for (ClusterNode stale : all) {
+            List<ClusterNode> others = all.stream().filter(node -> !node.equals(stale)).toList();
+            ClusterNode leader = others.getFirst();
+            for (List<ClusterNode> voters : List.of(others, all)) {
+                for (Optional<ClusterNode> known :
+                        List.of(Optional.of(leader), Optional.<ClusterNode>empty())) {
+                    believe(stale, voters.equals(all) ? List.of(stale) : all, Optional.of(stale));
+                    believe(leader, voters, Optional.of(leader));
+                    believe(others.getLast(), voters, known);
+                    requireSteady(channel, text(voters, known));
+                }
+            }
+        }
+        believe(all.get(1), all, Optional.of(all.get(1)));
         cluster.changeVoters("b");
         channel.awaitResult("b leads", MAJORITY);
         requireRounds(5, "c", "Remember every address that a server has listed.");
     }
 
     private void believe(ClusterNode node, List<ClusterNode> voters, Optional<ClusterNode> leader) {
-ScriptedServer server = cluster.server(node.name());
-server.raft().list(voters);
-server.learn(server.leadership().term() + 1, leader);
-cluster.step("`%s` now responds with [%s]".formatted(node.name(), text(voters, leader)));
-}
+        ScriptedServer server = cluster.server(node.name());
+        server.raft().list(voters);
+        server.learn(server.leadership().term() + 1, leader);
+        cluster.step("`%s` now responds with [%s]".formatted(node.name(), text(voters, leader)));
+    }
 
-private static String text(List<ClusterNode> voters, Optional<ClusterNode> leader) {
-return voters.stream().map(node -> node.name() + (leader.equals(Optional.of(node)) ? " leads" : "")).collect(Collectors.joining(", "));
-}
+    private static String text(List<ClusterNode> voters, Optional<ClusterNode> leader) {
+        return voters.stream()
+                .map(node -> node.name() + (leader.equals(Optional.of(node)) ? " leads" : ""))
+                .collect(Collectors.joining(", "));
+    }
 
-/// Fails unless the resolver comes to this result and stays with it.
-private void requireSteady(WatchedChannel channel, String expected) {
-requireRounds(3, "a", MAJORITY); // the first may have seen a part of the change
-channel.settle();
-channel.awaitResult(expected, MAJORITY);
-int seen = channel.results.size();
-requireRounds(3, "a", MAJORITY);
-cluster.require(channel.results.stream().skip(seen).allMatch(expected::equals), "The resolver has reported [%s], and then something else.".formatted(expected), MAJORITY);
-}
+    /// Fails unless the resolver comes to this result and stays with it.
+    private void requireSteady(WatchedChannel channel, String expected) {
+        requireRounds(3, "a", MAJORITY); // the first may have seen a part of the change
+        channel.settle();
+        channel.awaitResult(expected, MAJORITY);
+        int seen = channel.results.size();
+        requireRounds(3, "a", MAJORITY);
+        cluster.require(
+                channel.results.stream().skip(seen).allMatch(expected::equals),
+                "The resolver has reported [%s], and then something else.".formatted(expected),
+                MAJORITY);
+    }
 
-@Test
+    @Test
     void restsBetweenRounds() {
         resolve(WatchedClient.AMPLE);
         requireRest();

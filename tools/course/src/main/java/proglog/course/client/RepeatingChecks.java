@@ -387,7 +387,9 @@ public abstract class RepeatingChecks extends ClientChecks {
         }
         cluster.step("those were %s appends of %s".formatted(count, who));
 
-        send(cluster, "a", 7, 1, 0, advice, "slow"); restoreOnC(cluster, 1 << 20, advice); send(cluster, "c", 7, 1, 0, advice + " That goes for a snapshot, too.", "slow");
+        send(cluster, "a", 7, 1, 0, advice, "slow");
+        restoreOnC(cluster, 1 << 20, advice);
+        send(cluster, "c", 7, 1, 0, advice + " That goes for a snapshot, too.", "slow");
     }
 
     @Test

@@ -40,6 +40,7 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
 
     private final String prefix = UUID.randomUUID() + "/"; // in-process names are global
     private final Wiring wiring;
+    private final PauseClock clock = new PauseClock();
     private final Map<String, ScriptedServer> servers = new LinkedHashMap<>();
     private final Map<String, Server> listening = new LinkedHashMap<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
@@ -51,8 +52,9 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
 
     /// @param name `Produce a`
     /// @param nanos when it arrived
+    /// @param pauseNanos the same by the [PauseClock]
     /// @param timeoutMinutes what was left of its deadline; -1 if it had none
-    record Call(String name, long nanos, long timeoutMinutes) {}
+    record Call(String name, long nanos, long pauseNanos, long timeoutMinutes) {}
 
     private ScriptedCluster(Wiring wiring) {
         this.wiring = wiring;
@@ -122,7 +124,7 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
             step("a client connects to '%s', where no server listens".formatted(address));
         }
         var builder = InProcessChannelBuilder.forName(prefix + address).directExecutor();
-        builder.intercept(new StoppedServer()).intercept(interceptors);
+        builder.intercept(new StoppedServer(), clock).intercept(interceptors);
         channels.add(builder.propagateCauseWithStatus(true).build());
         return channels.getLast();
     }
@@ -208,7 +210,7 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
         afterCalls.getOrDefault(calls.size(), () -> {}).run();
         Deadline deadline = Context.current().getDeadline();
         long minutes = deadline == null ? -1 : deadline.timeRemaining(TimeUnit.MINUTES);
-        calls.add(new Call(method + " " + server, System.nanoTime(), minutes));
+        calls.add(new Call(method + " " + server, System.nanoTime(), clock.nanos(), minutes));
     }
 
     /// How many calls so far begin with `call`: `Produce`, or `Produce a`.

@@ -83,7 +83,7 @@ record WatchedClient(ScriptedCluster cluster, Client client) implements AutoClos
                 Arrays.stream(values).map(value -> value.getBytes(ISO_8859_1)).toList();
         FutureTask<Long> append = new FutureTask<>(() -> client.append(bytes));
         long mostCalls = cluster.calls("") + MOST_CALLS;
-        Thread.ofVirtual().name("append").start(append);
+        Thread.ofVirtual().name(PauseClock.APPENDER).start(append);
         try {
             Deadline.after(LIMIT)
                     .poll(

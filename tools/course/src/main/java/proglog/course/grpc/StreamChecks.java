@@ -141,9 +141,13 @@ public abstract class StreamChecks extends ServiceChecks {
     }
 
     @Test
-    void sendsBatchesToAConsumerThatAsksForThem() throws Exception { for (int batchBytes : List.of(8, 1, Integer.MAX_VALUE, Integer.MIN_VALUE, -1)) { sendBatches(batchBytes); } }
+    void sendsBatchesToAConsumerThatAsksForThem() throws Exception {
+        for (int batchBytes : List.of(8, 1, Integer.MAX_VALUE, Integer.MIN_VALUE, -1)) {
+            sendBatches(batchBytes);
+        }
+    }
 
-private void sendBatches(int batchBytes) throws Exception {
+    private void sendBatches(int batchBytes) throws Exception {
         String advice =
                 "If max_batch_bytes is not 0, fill the field batches, not record, and set each"
                         + " batch's first_offset. A large uint32 is a negative int.";
@@ -192,6 +196,15 @@ private void sendBatches(int batchBytes) throws Exception {
                 }
                 scene.requireFewReads(count);
             }
+        }
+    }
+
+    @Test
+    void waitsForAnOffsetFarBeyondTheEnd() throws Exception {
+        try (Scene scene = start()) {
+            scene.fill("a");
+
+            awaitWaiter(scene, scene.call(getConsumeStreamMethod(), consume(1L << 32)));
         }
     }
 
@@ -344,15 +357,6 @@ private void sendBatches(int batchBytes) throws Exception {
                     .noneMatch(batch -> batch.getValuesList().contains(value))) {
                 throw scene.story("No batch has the bytes that were produced.", advice);
             }
-        }
-    }
-
-    @Test
-    void waitsForAnOffsetFarBeyondTheEnd() throws Exception {
-        try (Scene scene = start()) {
-            scene.fill("a");
-
-            awaitWaiter(scene, scene.call(getConsumeStreamMethod(), consume(1L << 32)));
         }
     }
 

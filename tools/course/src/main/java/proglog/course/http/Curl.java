@@ -1,6 +1,5 @@
 package proglog.course.http;
 
-import java.util.concurrent.Semaphore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpHandler;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import proglog.course.Story;
@@ -33,9 +33,10 @@ final class Curl implements AutoCloseable {
     private final HttpClient client;
     private final List<Throwable> thrown; // by the handler; the JDK's server would hide them
     private final Semaphore handled; // a permit for each call of the handler that has ended
-private final List<String> steps = new ArrayList<>();
+    private final List<String> steps = new ArrayList<>();
 
-    private Curl(HttpServer server, HttpClient client, List<Throwable> thrown, Semaphore handled) { this.handled = handled;
+    private Curl(HttpServer server, HttpClient client, List<Throwable> thrown, Semaphore handled) {
+        this.handled = handled;
         this.server = server;
         this.client = client;
         this.thrown = thrown;
@@ -44,7 +45,7 @@ private final List<String> steps = new ArrayList<>();
     static Curl serve(HttpHandler handler) throws IOException {
         List<Throwable> thrown = new CopyOnWriteArrayList<>();
         Semaphore handled = new Semaphore(0);
-HttpServer server =
+        HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.createContext(
                 "/",
@@ -54,7 +55,9 @@ HttpServer server =
                     } catch (IOException | RuntimeException failure) {
                         thrown.add(failure);
                         throw failure;
-                    } finally { handled.release(); }
+                    } finally {
+                        handled.release();
+                    }
                 });
         server.setExecutor(Thread::startVirtualThread);
         server.start();
@@ -81,9 +84,10 @@ HttpServer server =
                         .build();
         try {
             var pending = client.sendAsync(request, HttpResponse.BodyHandlers.ofString(UTF_8));
-// The first request loads Jackson, which takes a busy machine seconds. So the time for the response counts from the handler's end.
-var _ = handled.tryAcquire(30, TimeUnit.SECONDS);
-HttpResponse<String> response = pending.get(5, TimeUnit.SECONDS);
+            // The first request loads Jackson, which takes a busy machine seconds. So the time for
+            // the response counts from the handler's end.
+            var _ = handled.tryAcquire(30, TimeUnit.SECONDS);
+            HttpResponse<String> response = pending.get(5, TimeUnit.SECONDS);
             steps.add(
                     "%s  ->  %s %s"
                             .formatted(

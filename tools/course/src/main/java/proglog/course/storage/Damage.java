@@ -80,19 +80,31 @@ record Damage(Subject subject, Moment whole, String advice) {
     }
 
     /// Deletes a file after the log was opened. A log that holds it open can still read it.
-void deleteWhileOpen(String file) {
-try (Run run = subject.at(whole, "A record below end() exists. If read cannot get it, throw an IOException.")) {
-run.openUnread();
-deleteOn(run.disk(), file);
-run.history().say("While the log is open, somebody deletes " + Operation.nameOf(file) + ".");
-readUpTo(run, whole.history().end());
-}}
+    void deleteWhileOpen(String file) {
+        try (Run run =
+                subject.at(
+                        whole,
+                        "A record below end() exists. If read cannot get it, throw an"
+                                + " IOException.")) {
+            run.openUnread();
+            deleteOn(run.disk(), file);
+            run.history()
+                    .say("While the log is open, somebody deletes " + Operation.nameOf(file) + ".");
+            readUpTo(run, whole.history().end());
+        }
+    }
 
-private static void deleteOn(SimulatedDisk disk, String file) {
-try { Files.deleteIfExists(disk.path(file)); } catch (IOException e) { throw new UncheckedIOException(e); }
-}
+    private static void deleteOn(SimulatedDisk disk, String file) {
+        try {
+            Files.deleteIfExists(disk.path(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
-void delete(String file) { SimulatedDisk disk = whole.disk().copy(); deleteOn(disk, file);
+    void delete(String file) {
+        SimulatedDisk disk = whole.disk().copy();
+        deleteOn(disk, file);
         requireNoSilentLoss(whole.then(disk, "Somebody deletes " + Operation.nameOf(file) + "."));
     }
 

@@ -78,14 +78,14 @@ public abstract class FileChecks extends StorageChecks {
     }
 
     @Test
-    void writesOnlyWhatIsNew() { budgets().requireFewBytesForAnAppend(); }
-
-@Test
-void holdsManyRecords() {
-        holdManyRecords(16 << 20);
+    void writesOnlyWhatIsNew() {
+        budgets().requireFewBytesForAnAppend();
     }
 
-    
+    @Test
+    void holdsManyRecords() {
+        holdManyRecords(16 << 20);
+    }
 
     @Test
     void closesItsFiles() {

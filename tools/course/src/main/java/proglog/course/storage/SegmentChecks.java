@@ -116,7 +116,8 @@ public abstract class SegmentChecks extends StorageChecks {
             FILLING.forEach(run::append);
             run.stop();
             middle.retainAll(run.disk().contents().keySet());
-            middle.forEach(new Damage(subject, run.now(), GAP)::delete); middle.forEach(new Damage(subject, run.now(), GAP)::deleteWhileOpen);
+            middle.forEach(new Damage(subject, run.now(), GAP)::delete);
+            middle.forEach(new Damage(subject, run.now(), GAP)::deleteWhileOpen);
             for (Moment torn : tearAnAppend(run)) {
                 middle.forEach(new Damage(subject, torn, GAP)::delete);
             }
@@ -143,7 +144,14 @@ public abstract class SegmentChecks extends StorageChecks {
         try (Run run = subject.onNewDisk(GAP)) {
             run.open();
             FILLING.forEach(run::append);
-            new Damage(subject, run.now().killed(), GAP).flipBitsWhileClosed(); var later = new Damage(subject, run.now().killed(), "Does read verify the frames of older segments, too?"); later.flipBitsWhileOpen(); later.shortenFilesWhileOpen();
+            new Damage(subject, run.now().killed(), GAP).flipBitsWhileClosed();
+            var later =
+                    new Damage(
+                            subject,
+                            run.now().killed(),
+                            "Does read verify the frames of older segments, too?");
+            later.flipBitsWhileOpen();
+            later.shortenFilesWhileOpen();
         }
     }
 
