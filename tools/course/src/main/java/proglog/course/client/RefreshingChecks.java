@@ -32,6 +32,18 @@ public abstract class RefreshingChecks extends ResolverChecks {
     }
 
     @Test
+    void theTimerBeginsNoSecondRound() {
+        resolve(OFTEN);
+        Stream.of("a", "b", "c")
+                .forEach(name -> cluster.server(name).become(State.FROZEN, "freezes"));
+        long most = cluster.calls("") + 3;
+        cluster.require(
+                !Deadline.after(OFTEN.multipliedBy(20)).poll(OFTEN, () -> cluster.calls("") > most),
+                "An interval has passed, and the resolver asked a frozen server again.",
+                "The timer, too, begins no round while one is under way.");
+    }
+
+    @Test
     void noticesAnElectionThatBreaksNoConnection() {
         WatchedChannel channel = resolve(OFTEN);
 
@@ -204,17 +216,5 @@ public abstract class RefreshingChecks extends ResolverChecks {
                 cluster.calls("") <= before + 3,
                 "gRPC called refresh 50 times, and the resolver asked a frozen server again.",
                 "Begin no round while one is under way: an old result could replace a newer one.");
-    }
-
-    @Test
-    void theTimerBeginsNoSecondRound() {
-        resolve(OFTEN);
-        Stream.of("a", "b", "c")
-                .forEach(name -> cluster.server(name).become(State.FROZEN, "freezes"));
-        long most = cluster.calls("") + 3;
-        cluster.require(
-                !Deadline.after(OFTEN.multipliedBy(20)).poll(OFTEN, () -> cluster.calls("") > most),
-                "An interval has passed, and the resolver asked a frozen server again.",
-                "The timer, too, begins no round while one is under way.");
     }
 }

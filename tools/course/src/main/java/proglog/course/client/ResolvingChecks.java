@@ -26,8 +26,11 @@ public abstract class ResolvingChecks extends ResolverChecks {
 
         cluster.server("b").become(State.CLOSING, "closes each connection");
 
-        resolve("d", "b", "c")
-                .awaitResult("a leads, b, c", "If a seed's call fails, ask the next.");
+        resolve("b", "d", "c")
+                .awaitResult(
+                        "a leads, b, c",
+                        "If a seed's call fails, ask the next, whatever its status: after"
+                                + " DEADLINE_EXCEEDED, too.");
     }
 
     @Test
