@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import proglog.ProducerSequence;
 import proglog.course.SourceOrder;
 import proglog.v1.ConsumeRequest;
 import proglog.v1.ConsumeResponse;
@@ -25,109 +24,13 @@ import proglog.v1.RecordBatch;
 
 /// Stage 4c: a stream of requests, and a stream of records.
 @TestMethodOrder(SourceOrder.class)
-public abstract class StreamChecks extends ServiceChecks {
+public abstract class StreamChecks extends ProduceStreamChecks {
 
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(50);
-    private static final String IN_ORDER =
-            "Append and acknowledge each request as it arrives, in order.";
     private static final String EACH_RECORD =
             "Send each record from the requested offset on, once and in order.";
     private static final String WAITS =
             "At the end of the log, wait in log.await, and wait again when it returns false.";
-
-    @Test
-    void answersEachRequestWhileTheStreamIsOpen() throws Exception {
-        try (Scene scene = start()) {
-            var producer = scene.open(getProduceStreamMethod()).askForAll();
-
-            producer.send(produceRecord("a")).expect(produced(0, 1), IN_ORDER);
-            producer.send(produceValues("b", "c")).expect(produced(1, 2), IN_ORDER);
-            scene.step("the producer ended its requests");
-            producer.finish().expectOk();
-
-            scene.expectStored(IN_ORDER, "a", "b", "c");
-        }
-    }
-
-    @Test
-    void keepsTheOrderOfRequestsInFlight() throws Exception {
-        try (Scene scene = start()) {
-            var producer = scene.open(getProduceStreamMethod()).askForAll();
-            String[] values = new String[200];
-            for (int i = 0; i < values.length; i++) {
-                values[i] = String.valueOf(i);
-                producer.send(produceRecord(values[i]));
-            }
-            producer.finish();
-
-            for (int i = 0; i < values.length; i++) {
-                producer.expect(produced(i, 1), IN_ORDER);
-            }
-            producer.expectOk();
-            scene.expectStored(IN_ORDER, values);
-        }
-    }
-
-    @Test
-    void endsAProduceStreamWithTheStatusOfAFailure() throws Exception {
-        for (Failure failure : Failure.all()) {
-            try (Scene scene = start()) {
-                failure.happenOn(scene, "a");
-
-                scene.open(getProduceStreamMethod())
-                        .askForAll()
-                        .send(produceRecord("a"))
-                        .expectEnd(failure.code(), TRANSLATE);
-            }
-        }
-    }
-
-    @Test
-    void appendsNothingAfterARequestThatFailed() throws Exception {
-        for (Failure failure : Failure.all()) {
-            try (Scene scene = start()) {
-                failure.happenOn(scene, "b");
-                failInTheMiddle(scene, produceRecord("b"), failure.code());
-            }
-        }
-        try (Scene scene = start()) {
-            failInTheMiddle(scene, produceValues(), Status.Code.INVALID_ARGUMENT);
-        }
-    }
-
-    private static void failInTheMiddle(Scene scene, ProduceRequest failing, Status.Code code)
-            throws InterruptedException {
-        scene.watch.delaysStatus.set(true);
-
-        var producer = scene.open(getProduceStreamMethod()).askForAll();
-        producer.send(produceRecord("a")).send(failing).send(produceRecord("c")).finish();
-
-        producer.expect(produced(0, 1), IN_ORDER).expectEnd(code, TRANSLATE);
-        scene.expectStored(
-                "Requests that were on their way still arrive after onError. Remember the failure,"
-                        + " and ignore them.",
-                "a");
-
-        scene.step("another producer opened a stream");
-        scene.open(getProduceStreamMethod())
-                .askForAll()
-                .send(produceRecord("d"))
-                .expect(
-                        produced(1, 1),
-                        "A failure ends only its own stream. Keep it in that stream's observer.");
-    }
-
-    @Test
-    void appendsThroughTheMethodThatAClusterOverrides() throws Exception {
-        try (Scene scene = start()) {
-            var producer = scene.open(getProduceStreamMethod()).askForAll();
-
-            producer.send(numbered(1)).send(numbered(2));
-
-            producer.expect(produced(0, 1), IN_ORDER).expect(produced(1, 1), IN_ORDER);
-            expectSequences(scene, new ProducerSequence(7, 1), new ProducerSequence(7, 2));
-        }
-    }
 
     @Test
     void streamsTheRecordsFromAnOffsetOn() throws Exception {
