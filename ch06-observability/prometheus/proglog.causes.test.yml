@@ -220,6 +220,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="ProglogDiskFull"}', value: 1}
 
+  - name: the checks notice a full disk before the warning does
+    interval: 1m
+    input_series:
+      - {series: 'proglog_node_warning{job="proglog", instance="a", proglog_node="node-a", proglog_warning="disk_full"}', values: '0 0 1x8'}
+      - {series: 'proglog_health_holds{job="proglog", instance="a", proglog_check="disk"}', values: '0x10'}
+    promql_expr_test:
+      - eval_time: 10m
+        expr: count by (alertname) (max_over_time(ALERTS{alertstate="firing"}[1d]))
+        exp_samples:
+          - {labels: '{alertname="ProglogDiskFull"}', value: 1}
+
   - name: a group has stopped, and its coordinator changes
     interval: 1m
     input_series:

@@ -68,7 +68,8 @@ groups:
           description: >-
             The node rejects appends and offset commits. Enlarge the volume, delete a topic, or lower its retention.
 
-      # Without a majority of the nodes, three checks fail on all the others.
+      # Without a majority of the nodes, three checks fail on all the others. The checks notice a full disk before
+      # the node warns of it, so its pending alert silences them already.
       - alert: ProglogNotReady
         expr: |
           count by (job, namespace, instance) (
@@ -78,6 +79,11 @@ groups:
                   and on (job, namespace)
                 2 * count by (job, namespace) (ALERTS{job="proglog", alertstate="firing", alertname=~"Proglog(Down|DiskFull)"})
                   >= count by (job, namespace) (up{job="proglog"})
+              )
+              unless (
+                proglog_health_holds{job="proglog", proglog_check=~"disk|logs"}
+                  and on (instance)
+                ALERTS{job="proglog", alertname="ProglogDiskFull"}
               )
           )
           unless on (instance) ALERTS{job="proglog", alertstate="firing", alertname="ProglogDiskFull"}
