@@ -115,8 +115,8 @@ final class ServerEffectsTest {
         host.writeEntries(entries(1, 1, 1, 1));
         List<LogEntry> gap = List.of(raft.log().get(1), raft.log().get(3));
 
-        rejects(() -> host.send("a", new TimeoutNow(1, "a")), "a sends a message to itself");
-        rejects(() -> host.send("b", new TimeoutNow(1, "c")), "names c as its sender");
+        rejects(() -> host.send("a", new TimeoutNow(1, "a")), "`a` sends a message to itself");
+        rejects(() -> host.send("b", new TimeoutNow(1, "c")), "names `c` as its sender");
         rejects(() -> host.writeEntries(entries(0, 1)), "index 0 is written out of order");
         rejects(() -> host.writeEntries(entries(5, 1)), "index 5 is written out of order");
         rejects(() -> host.writeEntries(gap), "index 3 is written out of order");
