@@ -19,6 +19,7 @@ public abstract class TransactionChecks {
 
     static final List<Scene> SCENES =
             List.of(
+                    new Scene("early-reader", Scene.SHOP, TransactionChecks::earlyReader),
                     new Scene(
                             "one-transaction",
                             Scene.SHOP,
@@ -43,12 +44,12 @@ public abstract class TransactionChecks {
 
     @Test
     void showsAllOfATransactionOrNothing() {
-        Scene.check(broker(), SCENES.subList(0, 1));
+        Scene.check(broker(), SCENES.subList(0, 2));
     }
 
     @Test
     void keepsTransactionsApart() {
-        Scene.check(broker(), SCENES.subList(1, SCENES.size()));
+        Scene.check(broker(), SCENES.subList(2, SCENES.size()));
     }
 
     /// Sends `value` to both partitions.
@@ -72,6 +73,21 @@ public abstract class TransactionChecks {
                 read.equals(values),
                 "By now a reader has got %s, and should have got %s.".formatted(read, values),
                 advice);
+    }
+
+    // Comes first, because after an accident the same mistakes may look like a torn transaction.
+    private static void earlyReader(Run run) {
+        Producer producer = run.client("p").producer("till");
+        Tail early = new Tail(run.auditor(), List.of(LOG));
+        String advice = "read stops at the first undecided record, the last stable offset.";
+        producer.send(TOPIC, "eve", "v");
+        requireRead(early, List.of(), advice);
+        producer.commit();
+        run.pass(MARKER_TICKS);
+        Tail late = new Tail(run.auditor(), List.of(LOG));
+        if (!late.readAll().isEmpty()) { // later scenes judge the marker
+            requireRead(early, List.of("v"), advice);
+        }
     }
 
     private static void oneTransaction(Run run) {
