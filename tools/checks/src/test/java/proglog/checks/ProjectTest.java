@@ -88,6 +88,7 @@ final class ProjectTest {
 
     @Test
     void takingAStageOfRaftLeavesTheOthersBlank() throws IOException, InterruptedException {
+        assertThat(learn("start", "8a")).startsWith("0\n");
         assertThat(learn("solution", "8a", "--take")).startsWith("0\n");
 
         assertThat(learn("check", "8"))
@@ -115,7 +116,7 @@ final class ProjectTest {
 
         assertThat(project.resolve("src/main/java/mylog").toFile().list())
                 .containsExactlyInAnyOrder(
-                        "http", "storage", "grpc", "raft", "consensus", "client", "node");
+                        "http", "storage", "grpc", "raft", "consensus", "client", "node", "broker");
         assertThat(List.of("Dockerfile", "k8s", "src/main/java/proglog", "src/test/java/proglog"))
                 .noneMatch(name -> Files.exists(project.resolve(name)));
     }
