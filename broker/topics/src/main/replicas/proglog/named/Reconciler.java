@@ -44,8 +44,8 @@ final class Reconciler {
     private volatile boolean isCurrent; // only ever becomes true
     private boolean isClosed; // guarded by this
     // By its thread.
-    private final Placed placed;
-    private final Passes passes = new Passes(Batching.MAX_PAUSE);
+    private final AssignedPartitions assigned;
+    private final ReconcileQueue queue = new ReconcileQueue(Batching.MAX_PAUSE);
     private final Batching batching;
     private final Set<Long> leaderless = new HashSet<>(); // or not open yet
     private final Set<Long> inLine = new HashSet<>(); // that wait for their turn as candidates
@@ -60,7 +60,7 @@ final class Reconciler {
     Reconciler(ReplicaContext node, Duration replaceAfter) {
         this.node = node;
         this.agenda = node.agenda();
-        this.placed = new Placed(node.name());
+        this.assigned = new AssignedPartitions(node.name());
         this.batching = new Batching(node.lanes()::areStartingReplicas);
         this.report = new OwnReport(node, replicas);
         this.reassignments = new Reassignments(node, replaceAfter);
@@ -75,7 +75,7 @@ final class Reconciler {
     /// The thread's main loop.
     void run() throws InterruptedException {
         while (true) {
-            while (isCurrent && node.isIdle() && passes.areDone()) {
+            while (isCurrent && node.isIdle() && queue.isEmpty()) {
                 var _ = agenda.await(Duration.ofDays(1));
             }
             try {
@@ -85,11 +85,11 @@ final class Reconciler {
                 agenda.addAll();
                 Thread.sleep(Batching.MAX_PAUSE);
             }
-            if (passes.areDone()) {
+            if (queue.isEmpty()) {
                 Thread.sleep(batching.pause(leaderless.size()));
             }
             Deadline next = isElecting() ? electionTick : tick;
-            var _ = agenda.await(Duration.ofNanos(passes.areDone() ? next.remainingNanos() : 0));
+            var _ = agenda.await(Duration.ofNanos(queue.isEmpty() ? next.remainingNanos() : 0));
         }
     }
 
@@ -117,7 +117,7 @@ final class Reconciler {
         ids.addAll(isTick ? agenda.awake() : isElectionTick ? inLine : Set.of());
 
         int before = leaderless.size();
-        passes.make(ids, this::isInUse, this::attempt, () -> agenda.done(due));
+        queue.runPass(ids, this::isInUse, this::attempt, () -> agenda.done(due));
 
         if (leaderless.size() != before) {
             report.countLeaderless(leaderless.size());
@@ -135,7 +135,7 @@ final class Reconciler {
     }
 
     private boolean isInUse(long id) {
-        return placed.find(id).map(node::urgency).equals(Optional.of(Urgency.IN_USE));
+        return assigned.find(id).map(node::urgency).equals(Optional.of(Urgency.IN_USE));
     }
 
     private void attempt(long id) {
@@ -167,7 +167,7 @@ final class Reconciler {
         all = node.catalogue().state();
         nodes = node.reports().nodes();
         Set<Long> ids = due.changed();
-        for (long id : placed.update(all)) {
+        for (long id : assigned.update(all)) {
             keep(id);
             ids.add(id);
         }
@@ -179,7 +179,7 @@ final class Reconciler {
 
     // Returns whether other nodes should hear of the replica at once.
     private boolean look(long id) {
-        Optional<LogState> partition = placed.find(id);
+        Optional<LogState> partition = assigned.find(id);
         replicas.computeIfPresent(id, (_, was) -> was.isDeleted() ? null : was);
         partition.ifPresent(_ -> keep(id));
         ReplicaLifecycle replica = replicas.get(id);
@@ -219,7 +219,7 @@ final class Reconciler {
         }
         DurableFiles.createDirectories(ReplicaFiles.root(node.data()));
         for (long id : ReplicaFiles.ids(node.data())) {
-            if (Assignments.origin(id) == all.getOrigin() && placed.find(id).isEmpty()) {
+            if (Assignments.origin(id) == all.getOrigin() && assigned.find(id).isEmpty()) {
                 keep(id);
                 agenda.add(id);
             }

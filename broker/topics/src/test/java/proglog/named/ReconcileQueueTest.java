@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-final class PassesTest {
+final class ReconcileQueueTest {
 
     private static final long URGENT = 1_000;
 
-    private final Passes passes = new Passes(Duration.ZERO);
+    private final ReconcileQueue queue = new ReconcileQueue(Duration.ZERO);
     private final List<Long> looks = new ArrayList<>();
     private final List<String> done = new ArrayList<>();
 
     private void pass(String name, List<Long> ids) {
-        passes.make(ids, id -> id == URGENT, looks::add, () -> done.add(name));
+        queue.runPass(ids, id -> id == URGENT, looks::add, () -> done.add(name));
     }
 
     @Test
     void aPartitionInUsePassesTheOthersAndThoseKeepTheirPlaces() {
-        List<Long> many = LongStream.range(0, 3L * Passes.FEW).boxed().toList();
+        List<Long> many = LongStream.range(0, 3L * ReconcileQueue.FEW).boxed().toList();
 
         pass("many", many);
         pass("urgent", List.of(many.getLast(), URGENT));
@@ -30,9 +30,9 @@ final class PassesTest {
         pass("none", List.of());
 
         List<Long> expected = new ArrayList<>(many);
-        expected.add(Passes.FEW, URGENT);
+        expected.add(ReconcileQueue.FEW, URGENT);
         assertThat(looks).isEqualTo(expected);
         assertThat(done).containsExactly("many", "urgent", "none");
-        assertThat(passes.areDone()).isTrue();
+        assertThat(queue.isEmpty()).isTrue();
     }
 }

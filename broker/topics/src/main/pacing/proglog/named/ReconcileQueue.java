@@ -11,13 +11,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import proglog.Deadline;
 
-/// The reconciler's passes over the partitions that it has taken from the [Agenda]. Not
+/// The partitions that the reconciler has taken from the [Agenda], and looks at in passes. Not
 /// thread-safe.
 ///
 /// On busy CPUs, a look at each of a thousand partitions takes seconds, and a partition needs
 /// several looks until it has a leader. So a pass ends early, and the next one begins with the
 /// partitions in use.
-final class Passes {
+final class ReconcileQueue {
 
     /// A pass looks at so many partitions, however long that takes.
     static final int FEW = 64;
@@ -30,7 +30,7 @@ final class Passes {
     private long added;
 
     /// @param slice how long a pass may take
-    Passes(Duration slice) {
+    ReconcileQueue(Duration slice) {
         this.slice = slice;
     }
 
@@ -38,7 +38,8 @@ final class Passes {
     ///
     /// @param isUrgent whether one of `ids` goes before all others
     /// @param whenDone runs once `look` has had all `ids`, and all that were added before
-    void make(Collection<Long> ids, LongPredicate isUrgent, LongConsumer look, Runnable whenDone) {
+    void runPass(
+            Collection<Long> ids, LongPredicate isUrgent, LongConsumer look, Runnable whenDone) {
         additions.add(new Addition(++added, whenDone));
         ids.forEach(id -> waiting.putIfAbsent(id, added));
         for (long id : waiting.size() > FEW ? ids : List.<Long>of()) {
@@ -60,7 +61,7 @@ final class Passes {
     }
 
     /// Whether no partition waits for a look.
-    boolean areDone() {
+    boolean isEmpty() {
         return waiting.isEmpty();
     }
 }

@@ -9,13 +9,13 @@ import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
 
 /// The partitions that the catalogue places on one node, and how that changes. Not thread-safe.
-final class Placed {
+final class AssignedPartitions {
 
     private final String node;
     private final Map<Long, LogState> here = new HashMap<>(); // by id
     private CatalogueState seen = CatalogueState.getDefaultInstance();
 
-    Placed(String node) {
+    AssignedPartitions(String node) {
         this.node = node;
     }
 
