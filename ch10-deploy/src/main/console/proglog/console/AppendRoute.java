@@ -8,9 +8,9 @@ import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.OffsetRange;
-import proglog.grpc.RejectedException;
 import proglog.http.Request;
 import proglog.http.Response;
+import proglog.named.RejectionReason;
 import tools.jackson.databind.JsonNode;
 
 /// `POST /console/records`: appends what the page's form has. Thread-safe.
@@ -52,8 +52,7 @@ final class AppendRoute {
         try {
             return LogResponses.json(() -> append(batch));
         } catch (IllegalArgumentException rejected) {
-            boolean isInvalid =
-                    RejectedException.reasonOf(rejected).equals(Optional.of("INVALID_RECORD"));
+            boolean isInvalid = RejectionReason.INVALID_RECORD.caused(rejected);
             return Response.error(isInvalid ? 400 : 413, String.valueOf(rejected.getMessage()));
         }
     }

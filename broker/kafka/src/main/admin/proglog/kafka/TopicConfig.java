@@ -28,17 +28,13 @@ final class TopicConfig {
 
     private TopicConfig() {}
 
-    /// Runs `work`, which changes a topic, and returns its error. The reason of a rejection by the
-    /// partitions is the name of Kafka's error.
+    /// Runs `work`, which changes a topic, and returns its error.
     static ApiError attempt(Runnable work) {
         return KafkaErrors.ofTopic(() -> {
             try {
                 work.run();
             } catch (RejectedException invalid) {
-                String reason = RejectedException.reasonOf(invalid).orElseThrow();
-                throw Stream.of(Errors.values())
-                        .filter(error -> error.name().equals(reason))
-                        .findAny()
+                throw KafkaErrors.ofRejection(invalid)
                         .orElse(Errors.INVALID_CONFIG)
                         .exception(invalid.getMessage());
             }

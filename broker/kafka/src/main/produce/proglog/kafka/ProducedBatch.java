@@ -96,8 +96,7 @@ final class ProducedBatch {
         try {
             return validator.validate(bytes, weight);
         } catch (RejectedException rejected) {
-            throw Errors.valueOf(RejectedException.reasonOf(rejected).orElseThrow())
-                    .exception(rejected.getMessage());
+            throw KafkaErrors.ofRejection(rejected).orElseThrow().exception(rejected.getMessage());
         }
     }
 }

@@ -5,8 +5,10 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
@@ -19,6 +21,7 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OutcomeUnknownException;
+import proglog.grpc.RejectedException;
 import proglog.named.Partition;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
@@ -79,6 +82,15 @@ final class KafkaErrors {
                         || failure.getClass() == IllegalArgumentException.class
                         || failure.getClass() == IllegalStateException.class;
         return isOwn && failure.getMessage() != null ? failure.getMessage() : failure.toString();
+    }
+
+    /// Kafka's error for the [proglog.named.RejectionReason] of `rejection`, if it has one.
+    static Optional<Errors> ofRejection(IllegalArgumentException rejection) {
+        return RejectedException.reasonOf(rejection)
+                .flatMap(name ->
+                        Stream.of(Errors.values())
+                                .filter(one -> one.name().equals(name))
+                                .findAny());
     }
 
     /// Runs `work` on a partition, and returns its error.

@@ -1,8 +1,6 @@
 package proglog.kafka;
 
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
-import proglog.grpc.RejectedException;
 import proglog.named.v1.ProducerEpoch;
 
 /// Turns the failures of [proglog.named.Transactions] into Kafka's errors.
@@ -24,7 +22,8 @@ final class TransactionErrors {
         try {
             work.run();
         } catch (IllegalArgumentException rejection) {
-            throw Errors.valueOf(RejectedException.reasonOf(rejection).orElseThrow(() -> rejection))
+            throw KafkaErrors.ofRejection(rejection)
+                    .orElseThrow(() -> rejection)
                     .exception(rejection.getMessage());
         }
     }

@@ -152,18 +152,23 @@ record TransactionsApi(Topics topics, LateRequests late) {
         String id = asked.transactionalId();
         ProducerEpoch producer =
                 TransactionErrors.producer(asked.producerId(), asked.producerEpoch());
-        boolean bumps = version >= BUMPS_FROM;
+        boolean supportsEpochBump = version >= BUMPS_FROM;
         Runnable end =
                 () -> {
                     ProducerEpoch next =
                             topics.transactions()
-                                    .end(id, producer, asked.committed(), bumps, deadline());
+                                    .end(
+                                            id,
+                                            producer,
+                                            asked.committed(),
+                                            supportsEpochBump,
+                                            deadline());
                     response.setProducerId(next.getId()).setProducerEpoch((short) next.getEpoch());
                 };
         ApiError error =
                 TransactionErrors.of(() -> {
                     require(id, caller);
-                    if (bumps) { // the epoch says which transaction the request means
+                    if (supportsEpochBump) { // the epoch says which transaction the request means
                         end.run();
                     } else {
                         late.ifTimely(

@@ -74,14 +74,12 @@ public final class KafkaBatch {
             records.requireEnd();
             if (header.isTransactional()
                     && !(isRegular && allNodesReadIt)) { // envelopes name no transaction
-                throw new RejectedException(
-                        "INVALID_RECORD",
+                throw RejectionReason.INVALID_RECORD.exception(
                         "the records of a transactional batch must be numbered from 0 and have no"
                                 + " timestamp before 1970, and all nodes must be upgraded");
             }
             if (!(isRegular && allNodesReadIt) && records.weight() > ENTRY_WEIGHT) {
-                throw new RejectedException(
-                        "MESSAGE_TOO_LARGE",
+                throw RejectionReason.MESSAGE_TOO_LARGE.exception(
                         "a batch may have %s bytes decompressed %s; lower batch.size"
                                 .formatted(
                                         ENTRY_WEIGHT,
@@ -188,8 +186,7 @@ public final class KafkaBatch {
     }
 
     static RejectedException tooLarge() {
-        return new RejectedException(
-                "MESSAGE_TOO_LARGE",
+        return RejectionReason.MESSAGE_TOO_LARGE.exception(
                 "a batch may have %s bytes decompressed, and a record %s; lower batch.size, or split the value"
                         .formatted(MAX_WEIGHT, KafkaRecordReader.RECORD_BYTES));
     }

@@ -109,8 +109,7 @@ final class KafkaRecordReader implements AutoCloseable {
         var _ = skipField(-1);
         int headers = varint();
         if (headers > HEADERS) { // a header takes two bytes here, and a hundred as an object
-            throw new RejectedException(
-                    "INVALID_RECORD",
+            throw RejectionReason.INVALID_RECORD.exception(
                     "a record may have %s headers; put the rest into its value".formatted(HEADERS));
         }
         long own = RECORD_WEIGHT + length;
@@ -161,8 +160,8 @@ final class KafkaRecordReader implements AutoCloseable {
         if (window.hasRemaining()) {
             fill(BOMB_BYTES);
             throw isDrained
-                    ? new RejectedException(
-                            "INVALID_RECORD", "the batch has more records than its header says")
+                    ? RejectionReason.INVALID_RECORD.exception(
+                            "the batch has more records than its header says")
                     : KafkaBatch.tooLarge();
         }
     }
@@ -245,7 +244,7 @@ final class KafkaRecordReader implements AutoCloseable {
     }
 
     private static RejectedException malformed() {
-        return new RejectedException("INVALID_RECORD", "a record is malformed");
+        return RejectionReason.INVALID_RECORD.exception("a record is malformed");
     }
 
     private static RejectedException unreadable(Throwable failure) {
@@ -253,12 +252,11 @@ final class KafkaRecordReader implements AutoCloseable {
             return rejection;
         }
         return failure instanceof LinkageError || failure instanceof SnappyError
-                ? new RejectedException(
-                        "UNSUPPORTED_COMPRESSION_TYPE",
+                ? RejectionReason.UNSUPPORTED_COMPRESSION_TYPE.exception(
                         "the node's library for the codec does not load; its java.io.tmpdir must"
                                 + " allow programs: "
                                 + failure)
-                : new RejectedException("INVALID_RECORD", "the batch cannot be decompressed");
+                : RejectionReason.INVALID_RECORD.exception("the batch cannot be decompressed");
     }
 
     @Override

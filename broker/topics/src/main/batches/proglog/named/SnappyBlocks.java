@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import org.xerial.snappy.Snappy;
-import proglog.grpc.RejectedException;
 
 /// Decompresses Snappy a block at a time, where the library's stream would allocate whatever a
 /// length says. Java sends a header and blocks with a length each, librdkafka one bare block. Not
@@ -37,8 +36,7 @@ final class SnappyBlocks extends InputStream {
             blocks.position(blocks.position() + length);
             int size = Snappy.uncompressedLength(next.array(), next.arrayOffset(), length);
             if (size < 0 || size > blockBytes) {
-                throw new RejectedException(
-                        "MESSAGE_TOO_LARGE",
+                throw RejectionReason.MESSAGE_TOO_LARGE.exception(
                         "a block of Snappy may have %s bytes decompressed; lower batch.size"
                                 .formatted(BLOCK_BYTES));
             }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import proglog.grpc.RejectedException;
 import proglog.named.v1.LogState;
 import proglog.security.Authorizer;
 import proglog.security.LogText;
@@ -71,8 +70,7 @@ final class PartitionNames {
     /// Rejects the name of a new `topic` if Kafka reserves it. A stored topic may have such a name.
     static void requireUnreserved(String topic) {
         if (RESERVED.contains(topic)) {
-            throw new RejectedException(
-                    "INVALID_REQUEST",
+            throw RejectionReason.INVALID_REQUEST.exception(
                     "Kafka reserves the name '%s' for an internal topic; choose another name"
                             .formatted(topic));
         }

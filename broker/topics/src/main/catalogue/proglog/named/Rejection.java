@@ -20,7 +20,7 @@ record Rejection(String code, String text) {
     static RuntimeException noRoom(String reason) {
         return Status.FAILED_PRECONDITION
                 .withDescription(reason)
-                .withCause(new RejectedException("POLICY_VIOLATION", reason))
+                .withCause(RejectionReason.POLICY_VIOLATION.exception(reason))
                 .asRuntimeException();
     }
 

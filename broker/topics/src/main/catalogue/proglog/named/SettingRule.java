@@ -185,7 +185,7 @@ record SettingRule(String name, String defaultValue, Values values, String broke
     }
 
     static RejectedException rejection(String message) {
-        return new RejectedException("INVALID_CONFIG", message);
+        return RejectionReason.INVALID_CONFIG.exception(message);
     }
 
     private static SettingRule rule(String name, String defaultValue, Values values) {

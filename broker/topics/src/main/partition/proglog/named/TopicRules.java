@@ -6,19 +6,14 @@ import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 import proglog.Batch;
 import proglog.Bytes;
-import proglog.grpc.RejectedException;
 import proglog.loadbalance.Message;
 import proglog.logs.v1.Envelope;
 
 /// What the settings of a topic ask of new records, in a [KafkaBatch] and in envelopes: a limited
 /// size, a key if the topic is compacted, and a timestamp. Immutable.
 ///
-/// A rule that is broken throws a [RejectedException], whose reason names one of Kafka's errors.
+/// A rule that is broken throws the exception of a [RejectionReason].
 record TopicRules(TopicSettings settings) {
-
-    private static final String INVALID_RECORD = "INVALID_RECORD";
-    private static final String INVALID_TIMESTAMP = "INVALID_TIMESTAMP";
-    private static final String TOO_LARGE = "MESSAGE_TOO_LARGE";
 
     /// The timestamps that a topic accepts, both inclusive.
     private record Window(long earliest, long latest) {
@@ -46,14 +41,13 @@ record TopicRules(TopicSettings settings) {
 
     private Bytes apply(Bytes envelope) {
         if (envelope.length() > settings.maxMessageBytes()) {
-            throw new RejectedException(
-                    TOO_LARGE,
+            throw RejectionReason.MESSAGE_TOO_LARGE.exception(
                     "a record has %s bytes, and the topic's max.message.bytes is %s; raise that setting, or split the value"
                             .formatted(envelope.length(), settings.maxMessageBytes()));
         }
         if (settings.compacts() && Message.ofEnvelope(envelope).key().isEmpty()) {
-            throw new RejectedException(
-                    INVALID_RECORD, "the topic is compacted, so each record needs a key");
+            throw RejectionReason.INVALID_RECORD.exception(
+                    "the topic is compacted, so each record needs a key");
         }
         return settings.usesAppendTime() ? withAppendTime(envelope) : envelope;
     }
@@ -75,8 +69,7 @@ record TopicRules(TopicSettings settings) {
     /// Checks the size of a batch in Kafka's format, before anything is decompressed.
     void requireFits(ByteBuffer sent) {
         if (sent.remaining() > settings.maxMessageBytes()) {
-            throw new RejectedException(
-                    TOO_LARGE,
+            throw RejectionReason.MESSAGE_TOO_LARGE.exception(
                     "a batch has %s bytes, and the topic's max.message.bytes is %s; raise that setting, or lower batch.size"
                             .formatted(sent.remaining(), settings.maxMessageBytes()));
         }
@@ -93,7 +86,7 @@ record TopicRules(TopicSettings settings) {
                 && window.fault(header.greatestTimestamp()).isEmpty()) {
             return;
         }
-        String reason = INVALID_RECORD;
+        RejectionReason reason = RejectionReason.INVALID_RECORD;
         String first = "";
         int count = 0;
         try (var records = new KafkaRecordReader(batch.bytes(), KafkaBatch.MAX_WEIGHT)) {
@@ -105,15 +98,14 @@ record TopicRules(TopicSettings settings) {
                                 ? Optional.of("the topic is compacted, so each record needs a key")
                                 : window.fault(records.timestamp());
                 if (fault.isPresent()) {
-                    reason = isKeyless ? reason : INVALID_TIMESTAMP;
+                    reason = isKeyless ? reason : RejectionReason.INVALID_TIMESTAMP;
                     first = count++ > 0 ? first : index + ": " + fault.get();
                     faults.accept(fault.get(), index);
                 }
             }
         }
         if (count > 0) {
-            throw new RejectedException(
-                    reason,
+            throw reason.exception(
                     "the batch is rejected for %s of its %s records, first for record %s"
                             .formatted(count, header.count(), first));
         }

@@ -72,8 +72,7 @@ record ExplicitAssignment(List<String> nodes) {
                 .filter(original -> !original.equals(staying(partition)))
                 .map(ExplicitAssignment::new)
                 .orElseThrow(() ->
-                        new RejectedException(
-                                "NO_REASSIGNMENT_IN_PROGRESS",
+                        RejectionReason.NO_REASSIGNMENT_IN_PROGRESS.exception(
                                 "'%s' has no move that could still be cancelled"
                                         .formatted(partition.getName())));
     }
@@ -147,6 +146,6 @@ record ExplicitAssignment(List<String> nodes) {
     }
 
     private static RejectedException invalid(String reason) {
-        return new RejectedException("INVALID_REPLICA_ASSIGNMENT", reason);
+        return RejectionReason.INVALID_REPLICA_ASSIGNMENT.exception(reason);
     }
 }

@@ -15,7 +15,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
-import proglog.grpc.RejectedException;
+import proglog.named.Transaction.AddMode;
+import proglog.named.Transaction.Result;
+import proglog.named.Transaction.Version;
 import proglog.named.v1.Group;
 import proglog.named.v1.JoinRequest;
 import proglog.named.v1.LogState;
@@ -28,7 +30,7 @@ import proglog.named.v1.TransactionState;
 ///
 /// [#begin] and [#abort] are for the leader of a partition, and the other calls are for the leader
 /// of `kafka:groups`. A call fails with a [proglog.CommitLogException] that the client retries, or
-/// with a rejection whose [reason][RejectedException#reasonOf] names one of Kafka's errors.
+/// with a [RejectionReason].
 public final class Transactions {
 
     /// The greatest [#maxTimeout]. A partition remembers a producer's sequence for a day, which
@@ -82,8 +84,7 @@ public final class Transactions {
     public ProducerEpoch init(
             String id, int timeoutMillis, Optional<ProducerEpoch> present, Deadline deadline) {
         if (timeoutMillis <= 0 || timeoutMillis > maxTimeout.toMillis()) {
-            throw new RejectedException(
-                    "INVALID_TRANSACTION_TIMEOUT",
+            throw RejectionReason.INVALID_TRANSACTION_TIMEOUT.exception(
                     "set transaction.timeout.ms to between 1 and %s, which is the nodes' transaction-max-timeout"
                             .formatted(maxTimeout.toMillis()));
         }
@@ -102,7 +103,7 @@ public final class Transactions {
     public TransactionState add(
             String id, ProducerEpoch producer, Collection<LogState> partitions, Deadline deadline) {
         return calls.coordinator()
-                .change(id, one -> one.join(producer, names(partitions), true), deadline);
+                .change(id, one -> one.join(producer, names(partitions), AddMode.ADD), deadline);
     }
 
     private static Map<Long, String> names(Collection<LogState> partitions) {
@@ -112,29 +113,34 @@ public final class Transactions {
 
     /// Lets the transaction of `producer` commit the `offsets` of a group, which may be none.
     ///
-    /// @param adds whether the producer need not have added the group before
+    /// @param mayAdd whether the producer need not have added the group before
     /// @param guard runs the proposal if the group accepts the offsets now, and does not wait
     public TransactionState commitOffsets(
             String id,
             ProducerEpoch producer,
             Group offsets,
-            boolean adds,
+            boolean mayAdd,
             Function<Supplier<CompletableFuture<?>>, CompletableFuture<?>> guard,
             Deadline deadline) {
+        AddMode mode = mayAdd ? AddMode.ADD : AddMode.VERIFY_ONLY;
         return calls.coordinator()
                 .change(
                         id,
-                        one -> one.commitOffsets(producer, offsets, adds),
+                        one -> one.commitOffsets(producer, offsets, mode),
                         guard::apply,
                         deadline);
     }
 
     /// Decides the transaction of `producer`, and returns the producer for the next one.
     ///
-    /// @param bumps whether the producer expects a new epoch, as in KIP-890
+    /// @param supportsEpochBump whether the producer expects a new epoch, as in KIP-890
     public ProducerEpoch end(
-            String id, ProducerEpoch producer, boolean commits, boolean bumps, Deadline deadline) {
-        return end(id, producer, commits, bumps, (_, _) -> {}, deadline);
+            String id,
+            ProducerEpoch producer,
+            boolean commits,
+            boolean supportsEpochBump,
+            Deadline deadline) {
+        return end(id, producer, commits, supportsEpochBump, (_, _) -> {}, deadline);
     }
 
     /// The same with a `check`.
@@ -145,10 +151,12 @@ public final class Transactions {
             String id,
             ProducerEpoch producer,
             boolean commits,
-            boolean bumps,
+            boolean supportsEpochBump,
             ObjLongConsumer<TransactionState> check,
             Deadline deadline) {
         TransactionCoordinator coordinator = calls.coordinator();
+        Result result = commits ? Result.COMMIT : Result.ABORT;
+        Version version = supportsEpochBump ? Version.TV_2 : Version.TV_1;
         return coordinator
                 .change(
                         id,
@@ -157,7 +165,7 @@ public final class Transactions {
                                     && one.state().getProducer().equals(producer)) {
                                 check.accept(one.state(), coordinator.beganNanos(id));
                             }
-                            return one.end(producer, commits, bumps);
+                            return one.end(producer, result, version);
                         },
                         deadline)
                 .getProducer();
@@ -231,12 +239,12 @@ public final class Transactions {
     /// Asks the coordinator whether `producer` may write to `partitions`, and opens its transaction
     /// in those that this node leads.
     ///
-    /// @param adds whether the producer need not have added them, as in KIP-890
+    /// @param mayAdd whether the producer need not have added them, as in KIP-890
     public void begin(
             String id,
             ProducerEpoch producer,
             Collection<LogState> partitions,
-            boolean adds,
+            boolean mayAdd,
             Deadline deadline) {
         Marker marker =
                 calls.join(
@@ -244,7 +252,7 @@ public final class Transactions {
                                 .setId(id)
                                 .setProducer(producer)
                                 .putAllPartitions(names(partitions))
-                                .setAdds(adds)
+                                .setAdds(mayAdd)
                                 .build(),
                         deadline);
         partitions.forEach(partition ->
@@ -259,8 +267,8 @@ public final class Transactions {
         for (OpenTransaction open : replica.partition().transactions().open()) {
             ProducerEpoch writer = open.getBegin().getProducer();
             if (writer.getId() == producer.getId() && producer.getEpoch() < writer.getEpoch()) {
-                throw new RejectedException(
-                        "INVALID_PRODUCER_EPOCH", "the open transaction has a later epoch");
+                throw RejectionReason.INVALID_PRODUCER_EPOCH.exception(
+                        "the open transaction has a later epoch");
             } else if (writer.getId() == producer.getId()) {
                 Marker outcome =
                         calls.resolve(
@@ -268,8 +276,8 @@ public final class Transactions {
                                 deadline);
                 replica.replicated().markers().end(outcome, deadline);
                 if (outcome.getKind() == Marker.Kind.KIND_COMMIT) {
-                    throw new RejectedException(
-                            "INVALID_TXN_STATE", "the transaction is committed");
+                    throw RejectionReason.INVALID_TXN_STATE.exception(
+                            "the transaction is committed");
                 }
             }
         }

@@ -12,7 +12,7 @@ import proglog.named.v1.TransactionState;
 import proglog.named.v1.TransactionState.Phase;
 
 /// The rules for one transactional id. Each method returns the next state, or throws a
-/// [RejectedException] whose reason names one of Kafka's errors. Immutable.
+/// [RejectedException] with a [RejectionReason]. Immutable.
 ///
 /// ```text
 ///         InitProducerId    first partition    EndTxn               each partition
@@ -39,8 +39,27 @@ import proglog.named.v1.TransactionState.Phase;
 /// @param producerIds gives an id that no producer has
 record Transaction(TransactionState state, long millis, int logEpoch, LongSupplier producerIds) {
 
-    /// The reason for which a request must wait until the transaction before is complete.
-    static final String CONCURRENT = "CONCURRENT_TRANSACTIONS";
+    /// What a request does if its partition or group is not in the transaction yet.
+    enum AddMode {
+        /// It adds them: `AddPartitionsToTxn`, `AddOffsetsToTxn`, and any write of [Version#TV_2].
+        ADD,
+        /// It is rejected: a write of [Version#TV_1].
+        VERIFY_ONLY
+    }
+
+    /// The `transaction.version` of a producer's request.
+    enum Version {
+        /// The producer keeps its epoch from one transaction to the next.
+        TV_1,
+        /// The end of each transaction bumps the producer's epoch, as in KIP-890.
+        TV_2
+    }
+
+    /// The outcome for which a producer asks.
+    enum Result {
+        COMMIT,
+        ABORT
+    }
 
     private static final Duration EXPIRY = Duration.ofDays(7); // as in Kafka
     private static final Duration LEAST_IDLE = Duration.ofMinutes(1);
@@ -105,15 +124,14 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
         }
         requireComplete();
         if (isOngoing(state)) {
-            return forcedAbort(present.isPresent());
+            return forcedAbort(present.isPresent() ? bumpEpoch() : fenceEpoch());
         }
-        TransactionState.Builder next =
-                !isLive()
-                        ? state.toBuilder()
-                                .setProducer(newProducer())
-                                .clearPrevious()
-                                .setLogEpoch(logEpoch)
-                        : isRetry ? state.toBuilder() : withNewEpoch(present.isPresent());
+        TransactionState.Builder next = state.toBuilder();
+        if (!isLive()) {
+            next.setProducer(newProducer()).clearPrevious().setLogEpoch(logEpoch);
+        } else if (!isRetry) {
+            next = present.isPresent() ? bumpEpoch() : fenceEpoch();
+        }
         return next.setPhase(Phase.PHASE_EMPTY)
                 .setTimeoutMillis(timeoutMillis)
                 .clearBeganMillis()
@@ -143,28 +161,28 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
         return ProducerEpoch.newBuilder().setId(producerIds.getAsLong()).build();
     }
 
-    /// @param staysOwner whether the present producer may learn the new epoch
-    private TransactionState.Builder withNewEpoch(boolean staysOwner) {
-        ProducerEpoch old = state.getProducer();
-        TransactionState.Builder next =
-                state.toBuilder()
-                        .setProducer(
-                                old.getEpoch() >= LAST_EPOCH
-                                        ? newProducer()
-                                        : old.toBuilder().setEpoch(old.getEpoch() + 1).build());
-        return staysOwner ? next.setPrevious(old) : next.clearPrevious();
+    // The present producer may learn the new epoch: it is Kafka's `lastProducerEpoch`.
+    private TransactionState.Builder bumpEpoch() {
+        return fenceEpoch().setPrevious(state.getProducer());
     }
 
-    private TransactionState forcedAbort(boolean staysOwner) {
-        return withNewEpoch(staysOwner)
-                .setPhase(Phase.PHASE_PREPARE_ABORT)
-                .setIsForced(true)
-                .build();
+    // The new epoch is a successor's, so each request of the present producer is rejected.
+    private TransactionState.Builder fenceEpoch() {
+        ProducerEpoch old = state.getProducer();
+        ProducerEpoch next =
+                old.getEpoch() >= LAST_EPOCH
+                        ? newProducer()
+                        : old.toBuilder().setEpoch(old.getEpoch() + 1).build();
+        return state.toBuilder().setProducer(next).clearPrevious();
+    }
+
+    private static TransactionState forcedAbort(TransactionState.Builder next) {
+        return next.setPhase(Phase.PHASE_PREPARE_ABORT).setIsForced(true).build();
     }
 
     /// Aborts the transaction `number` if it is undecided, after its timeout or for an operator.
     TransactionState abort(long number) {
-        return isOngoing(state) && state.getNumber() == number ? forcedAbort(true) : state;
+        return isOngoing(state) && state.getNumber() == number ? forcedAbort(bumpEpoch()) : state;
     }
 
     /// How much longer the ongoing transaction may stay undecided.
@@ -196,19 +214,23 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     }
 
     /// Lets `producer` write to `partitions`, which are names by ids.
-    ///
-    /// @param adds whether the producer need not have added them before
-    TransactionState join(ProducerEpoch producer, Map<Long, String> partitions, boolean adds) {
-        boolean has = state.getPartitionsMap().keySet().containsAll(partitions.keySet());
-        return ongoing(producer, adds, has).putAllPartitions(partitions).build();
+    TransactionState join(ProducerEpoch producer, Map<Long, String> partitions, AddMode mode) {
+        return ongoing(producer, mode, has(partitions)).putAllPartitions(partitions).build();
+    }
+
+    /// Whether `producer` may write to `partitions` already, so that [#join] has nothing to do.
+    boolean hasJoined(ProducerEpoch producer, Map<Long, String> partitions) {
+        return isOwner(producer) && isOngoing(state) && has(partitions);
+    }
+
+    private boolean has(Map<Long, String> partitions) {
+        return state.getPartitionsMap().keySet().containsAll(partitions.keySet());
     }
 
     /// Adds a group, and the offsets that the transaction commits for it.
-    ///
-    /// @param adds whether the producer need not have added the group before
-    TransactionState commitOffsets(ProducerEpoch producer, Group offsets, boolean adds) {
+    TransactionState commitOffsets(ProducerEpoch producer, Group offsets, AddMode mode) {
         TransactionState.Builder next =
-                ongoing(producer, adds, state.containsOffsets(offsets.getName()));
+                ongoing(producer, mode, state.containsOffsets(offsets.getName()));
         Group before = next.getOffsetsOrDefault(offsets.getName(), offsets);
         return next.putOffsets(offsets.getName(), before.toBuilder().mergeFrom(offsets).build())
                 .build();
@@ -230,9 +252,9 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     }
 
     private TransactionState.Builder ongoing(
-            ProducerEpoch producer, boolean adds, boolean wasAdded) {
+            ProducerEpoch producer, AddMode mode, boolean wasAdded) {
         requireOwner(producer);
-        if (!adds && !(isOngoing(state) && wasAdded)) {
+        if (mode == AddMode.VERIFY_ONLY && !(isOngoing(state) && wasAdded)) {
             throw invalid("the producer has not added this partition or group to a transaction");
         }
         requireComplete();
@@ -252,14 +274,14 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     }
 
     /// `EndTxn`. A retry changes nothing, and succeeds as soon as the outcome is decided.
-    ///
-    /// @param bumps whether the producer expects a new epoch, as in KIP-890
-    TransactionState end(ProducerEpoch producer, boolean commits, boolean bumps) {
-        Phase decision = commits ? Phase.PHASE_PREPARE_COMMIT : Phase.PHASE_PREPARE_ABORT;
+    TransactionState end(ProducerEpoch producer, Result result, Version version) {
+        boolean supportsEpochBump = version == Version.TV_2;
+        Phase decision =
+                result == Result.COMMIT ? Phase.PHASE_PREPARE_COMMIT : Phase.PHASE_PREPARE_ABORT;
         if (isPrevious(producer)) {
             // A producer that is told of an invalid state gives up, while a fenced one starts over.
             if (state.getPhase() == Phase.PHASE_EMPTY
-                    || (state.getIsForced() && (commits || !bumps))) {
+                    || (state.getIsForced() && (result == Result.COMMIT || !supportsEpochBump))) {
                 throw fenced();
             }
             return retried(decision);
@@ -267,9 +289,11 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
         requireOwner(producer);
         return switch (state.getPhase()) {
             case PHASE_ONGOING ->
-                    (bumps ? withNewEpoch(true) : state.toBuilder()).setPhase(decision).build();
+                    (supportsEpochBump ? bumpEpoch() : state.toBuilder())
+                            .setPhase(decision)
+                            .build();
             case PHASE_PREPARE_COMMIT, PHASE_PREPARE_ABORT -> {
-                if (bumps) {
+                if (supportsEpochBump) {
                     throw concurrent();
                 }
                 yield retried(decision);
@@ -279,7 +303,7 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
                     PHASE_COMPLETE_ABORT,
                     PHASE_UNSPECIFIED,
                     UNRECOGNIZED ->
-                    bumps ? endWithoutTransaction(decision) : retried(decision);
+                    supportsEpochBump ? endWithoutTransaction(decision) : retried(decision);
         };
     }
 
@@ -288,7 +312,7 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
             throw invalid("the producer has no transaction to commit");
         }
         // The producer's first batch may be on its way. The new epoch fences that batch.
-        return begun(withNewEpoch(true)).setPhase(Phase.PHASE_COMPLETE_ABORT).build();
+        return begun(bumpEpoch()).setPhase(Phase.PHASE_COMPLETE_ABORT).build();
     }
 
     private TransactionState retried(Phase decision) {
@@ -315,15 +339,18 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
                 : open.toBuilder().setKind(Marker.Kind.KIND_ABORT).setMillis(millis).build();
     }
 
+    private boolean isOwner(ProducerEpoch producer) {
+        return isLive() && producer.equals(state.getProducer());
+    }
+
     private void requireOwner(ProducerEpoch producer) {
         boolean isKnown = producer.getId() == state.getProducer().getId() || isPrevious(producer);
         if (state.getPhase() == DEAD || (isLive() && !isKnown)) {
-            throw new RejectedException(
-                    "INVALID_PRODUCER_ID_MAPPING",
+            throw RejectionReason.INVALID_PRODUCER_ID_MAPPING.exception(
                     "the transactional id has expired, or has another producer id: create a new"
                             + " producer");
         }
-        if (!isLive() || !producer.equals(state.getProducer())) {
+        if (!isOwner(producer)) {
             throw fenced();
         }
     }
@@ -335,18 +362,17 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     }
 
     private static RejectedException concurrent() {
-        return new RejectedException(
-                CONCURRENT, "a partition has not ended the last transaction yet; retry");
+        return RejectionReason.CONCURRENT_TRANSACTIONS.exception(
+                "a partition has not ended the last transaction yet; retry");
     }
 
     private static RejectedException fenced() {
-        return new RejectedException(
-                "PRODUCER_FENCED",
+        return RejectionReason.PRODUCER_FENCED.exception(
                 "the transactional id has a later producer, or the transaction has outlasted"
                         + " transaction.timeout.ms");
     }
 
     private static RejectedException invalid(String reason) {
-        return new RejectedException("INVALID_TXN_STATE", reason);
+        return RejectionReason.INVALID_TXN_STATE.exception(reason);
     }
 }

@@ -28,9 +28,11 @@ import proglog.OutcomeUnknownException;
 import proglog.consensus.Consensus;
 import proglog.consensus.Leadership;
 import proglog.grpc.RejectedException;
+import proglog.named.Transaction.AddMode;
 import proglog.named.v1.Group;
 import proglog.named.v1.JoinRequest;
 import proglog.named.v1.Marker;
+import proglog.named.v1.ProducerEpoch;
 import proglog.named.v1.TransactionState;
 import proglog.security.LogText;
 
@@ -104,8 +106,11 @@ final class TransactionCoordinator {
     }
 
     TransactionState change(
-            String id, Function<Transaction, TransactionState> rule, Guard guard, Deadline asked) {
-        Deadline deadline = asked.atMost(PATIENCE);
+            String id,
+            Function<Transaction, TransactionState> rule,
+            Guard guard,
+            Deadline ofCaller) {
+        Deadline deadline = ofCaller.atMost(PATIENCE);
         Lock lock = acquire(locks.get(id), deadline);
         try {
             return changeLocked(id, rule, guard, deadline);
@@ -174,8 +179,7 @@ final class TransactionCoordinator {
                     return after;
                 }
             } catch (RejectedException rejection) {
-                if (RejectedException.reasonOf(rejection)
-                        .equals(Optional.of(Transaction.CONCURRENT))) {
+                if (RejectionReason.CONCURRENT_TRANSACTIONS.caused(rejection)) {
                     awaitCompletion(before.state(), rejection, deadline);
                     continue;
                 } else if (isConfirmed) {
@@ -247,23 +251,18 @@ final class TransactionCoordinator {
 
     /// The marker that begins the producer's transaction in the partitions of `request`.
     Marker join(JoinRequest request, Deadline deadline) {
-        Function<Transaction, TransactionState> rule =
-                one ->
-                        one.join(
-                                request.getProducer(),
-                                request.getPartitionsMap(),
-                                request.getAdds());
+        ProducerEpoch producer = request.getProducer();
+        Map<Long, String> partitions = request.getPartitionsMap();
+        AddMode mode = request.getAdds() ? AddMode.ADD : AddMode.VERIFY_ONLY;
         // This needs no barrier: if the transaction has ended, the partitions get its marker.
         TransactionState known = store.find(request.getId());
-        boolean hasJoined =
-                host.raft().leadership().isSelf()
-                        && Transaction.isOngoing(known)
-                        && known.getLogEpoch() == host.logEpoch()
-                        && known.getProducer().equals(request.getProducer())
-                        && known.getPartitionsMap()
-                                .keySet()
-                                .containsAll(request.getPartitionsMap().keySet());
-        return Transaction.marker(hasJoined ? known : change(request.getId(), rule, deadline));
+        return Transaction.marker(
+                host.raft().leadership().isSelf() && rules(known).hasJoined(producer, partitions)
+                        ? known
+                        : change(
+                                request.getId(),
+                                one -> one.join(producer, partitions, mode),
+                                deadline));
     }
 
     /// What a partition must do with the transaction of `open`. An abort asks for that outcome.

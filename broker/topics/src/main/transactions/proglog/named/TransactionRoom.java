@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
-import proglog.grpc.RejectedException;
 import proglog.named.v1.TransactionState;
 
 /// Shares the coordinator's memory among transactional ids. Thread-safe.
@@ -47,22 +46,20 @@ final class TransactionRoom {
             quiet = Deadline.after(WARNINGS);
             logger.warn(reason);
         }
-        throw new RejectedException("COORDINATOR_LOAD_IN_PROGRESS", reason);
+        throw RejectionReason.COORDINATOR_LOAD_IN_PROGRESS.exception(reason);
     }
 
     /// Rejects the ongoing transaction `next` if it does not fit. Large ones are rejected first.
     void requireFor(TransactionState next) {
         int bytes = next.getSerializedSize();
         if (bytes > MAX_TRANSACTION_BYTES) {
-            throw new RejectedException(
-                    "POLICY_VIOLATION",
+            throw RejectionReason.POLICY_VIOLATION.exception(
                     "the partitions and offsets of a transaction are limited to %s bytes: commit more often"
                             .formatted(MAX_TRANSACTION_BYTES));
         }
         long limit = bytes > SMALL_TRANSACTION_BYTES ? maxBytes : maxBytes + maxBytes / 2;
         if (store.unfinishedBytes() > limit) {
-            throw new RejectedException(
-                    "POLICY_VIOLATION",
+            throw RejectionReason.POLICY_VIOLATION.exception(
                     "open transactions take %s bytes: commit more often, abort some with kafka-transactions, or raise -Xmx"
                             .formatted(store.unfinishedBytes()));
         }

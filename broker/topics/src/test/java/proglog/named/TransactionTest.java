@@ -2,6 +2,12 @@ package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static proglog.named.Transaction.AddMode.ADD;
+import static proglog.named.Transaction.AddMode.VERIFY_ONLY;
+import static proglog.named.Transaction.Result.ABORT;
+import static proglog.named.Transaction.Result.COMMIT;
+import static proglog.named.Transaction.Version.TV_1;
+import static proglog.named.Transaction.Version.TV_2;
 
 import java.time.Duration;
 import java.util.HashSet;
@@ -57,7 +63,7 @@ final class TransactionTest {
     }
 
     private void begin() {
-        var _ = apply(one -> one.join(producer, ORDERS, true));
+        var _ = apply(one -> one.join(producer, ORDERS, ADD));
     }
 
     @BeforeEach
@@ -72,13 +78,13 @@ final class TransactionTest {
         assertThat(apply(one -> one.init(TIMEOUT, Optional.empty())).getPhase())
                 .isEqualTo(Phase.PHASE_PREPARE_ABORT);
         assertThat(rejection(one -> one.init(TIMEOUT, Optional.empty())))
-                .isEqualTo(Transaction.CONCURRENT);
+                .isEqualTo("CONCURRENT_TRANSACTIONS");
         complete();
         ProducerEpoch successor = init(Optional.empty());
-        var _ = apply(one -> one.join(successor, ORDERS, true));
+        var _ = apply(one -> one.join(successor, ORDERS, ADD));
 
-        assertThat(rejection(one -> one.join(producer, ORDERS, true))).isEqualTo("PRODUCER_FENCED");
-        assertThat(rejection(one -> one.end(producer, false, true))).isEqualTo("PRODUCER_FENCED");
+        assertThat(rejection(one -> one.join(producer, ORDERS, ADD))).isEqualTo("PRODUCER_FENCED");
+        assertThat(rejection(one -> one.end(producer, ABORT, TV_2))).isEqualTo("PRODUCER_FENCED");
         assertThat(rejection(one -> one.init(TIMEOUT, Optional.of(producer))))
                 .isEqualTo("PRODUCER_FENCED");
         assertThat(state.getPhase()).isEqualTo(Phase.PHASE_ONGOING);
@@ -87,15 +93,15 @@ final class TransactionTest {
     @Test
     void aRetriedEndGetsTheSameResultAndALateOneIsFenced() {
         begin();
-        TransactionState decided = apply(one -> one.end(producer, true, true));
-        assertThat(apply(one -> one.end(producer, true, true))).isEqualTo(decided);
-        assertThat(rejection(one -> one.end(producer, false, true))).isEqualTo("INVALID_TXN_STATE");
-        assertThat(rejection(one -> one.join(decided.getProducer(), ORDERS, true)))
-                .isEqualTo(Transaction.CONCURRENT);
+        TransactionState decided = apply(one -> one.end(producer, COMMIT, TV_2));
+        assertThat(apply(one -> one.end(producer, COMMIT, TV_2))).isEqualTo(decided);
+        assertThat(rejection(one -> one.end(producer, ABORT, TV_2))).isEqualTo("INVALID_TXN_STATE");
+        assertThat(rejection(one -> one.join(decided.getProducer(), ORDERS, ADD)))
+                .isEqualTo("CONCURRENT_TRANSACTIONS");
 
         complete();
-        var _ = apply(one -> one.join(decided.getProducer(), ORDERS, true));
-        assertThat(rejection(one -> one.end(producer, true, true))).isEqualTo("PRODUCER_FENCED");
+        var _ = apply(one -> one.join(decided.getProducer(), ORDERS, ADD));
+        assertThat(rejection(one -> one.end(producer, COMMIT, TV_2))).isEqualTo("PRODUCER_FENCED");
         assertThat(state.getNumber()).isEqualTo(decided.getNumber() + 1);
     }
 
@@ -105,7 +111,7 @@ final class TransactionTest {
         producer = init(before);
         begin();
         assertThat(rejection(one -> one.init(TIMEOUT, before))).isEqualTo("PRODUCER_FENCED");
-        var _ = apply(one -> one.end(producer, true, false));
+        var _ = apply(one -> one.end(producer, COMMIT, TV_1));
         complete();
 
         assertThat(init(before)).isEqualTo(producer);
@@ -117,37 +123,37 @@ final class TransactionTest {
     @Test
     void aCommitMayBeRepeatedWithoutKip890() {
         begin();
-        var _ = apply(one -> one.end(producer, true, true));
+        var _ = apply(one -> one.end(producer, COMMIT, TV_2));
         complete();
 
-        assertThat(apply(one -> one.end(producer, true, false)).getPhase())
+        assertThat(apply(one -> one.end(producer, COMMIT, TV_1)).getPhase())
                 .isEqualTo(Phase.PHASE_COMPLETE_COMMIT);
     }
 
     @Test
     void anOldClientKeepsItsEpochAndMustAddWhatItUses() {
         Group offsets = Group.newBuilder().setName("billing").build();
-        assertThat(rejection(one -> one.join(producer, ORDERS, false)))
+        assertThat(rejection(one -> one.join(producer, ORDERS, VERIFY_ONLY)))
                 .isEqualTo("INVALID_TXN_STATE");
-        assertThat(rejection(one -> one.end(producer, false, false)))
-                .isEqualTo("INVALID_TXN_STATE");
+        assertThat(rejection(one -> one.end(producer, ABORT, TV_1))).isEqualTo("INVALID_TXN_STATE");
         begin();
-        assertThat(rejection(one -> one.join(producer, Map.of(8L, "other"), false)))
+        assertThat(rejection(one -> one.join(producer, Map.of(8L, "other"), VERIFY_ONLY)))
                 .isEqualTo("INVALID_TXN_STATE");
-        assertThat(rejection(one -> one.commitOffsets(producer, offsets, false)))
+        assertThat(rejection(one -> one.commitOffsets(producer, offsets, VERIFY_ONLY)))
                 .isEqualTo("INVALID_TXN_STATE");
 
-        TransactionState decided = apply(one -> one.end(producer, true, false));
+        TransactionState decided = apply(one -> one.end(producer, COMMIT, TV_1));
         assertThat(decided.getProducer()).isEqualTo(producer);
-        assertThat(apply(one -> one.end(producer, true, false))).isEqualTo(decided);
+        assertThat(apply(one -> one.end(producer, COMMIT, TV_1))).isEqualTo(decided);
     }
 
     @Test
     void anAbortWithoutATransactionFencesABatchThatIsOnItsWay() {
-        assertThat(rejection(one -> one.end(producer, true, true))).isEqualTo("INVALID_TXN_STATE");
-        assertThat(apply(one -> one.end(producer, false, true)).getProducer().getEpoch())
+        assertThat(rejection(one -> one.end(producer, COMMIT, TV_2)))
+                .isEqualTo("INVALID_TXN_STATE");
+        assertThat(apply(one -> one.end(producer, ABORT, TV_2)).getProducer().getEpoch())
                 .isEqualTo(1);
-        assertThat(rejection(one -> one.join(producer, ORDERS, true))).isEqualTo("PRODUCER_FENCED");
+        assertThat(rejection(one -> one.join(producer, ORDERS, ADD))).isEqualTo("PRODUCER_FENCED");
     }
 
     @Test
@@ -159,8 +165,8 @@ final class TransactionTest {
         TransactionState aborted = apply(one -> one.abort(1));
         complete();
 
-        assertThat(rejection(one -> one.end(producer, true, true))).isEqualTo("PRODUCER_FENCED");
-        assertThat(apply(one -> one.end(producer, false, true)).getProducer())
+        assertThat(rejection(one -> one.end(producer, COMMIT, TV_2))).isEqualTo("PRODUCER_FENCED");
+        assertThat(apply(one -> one.end(producer, ABORT, TV_2)).getProducer())
                 .isEqualTo(aborted.getProducer());
         assertThat(init(Optional.of(producer))).isEqualTo(aborted.getProducer());
     }
@@ -179,10 +185,10 @@ final class TransactionTest {
         for (int i = 0; i < 40_000; i++) {
             assertThat(seen.add(producer) && producer.getEpoch() < Short.MAX_VALUE).isTrue();
             begin();
-            TransactionState decided = apply(one -> one.end(producer, true, true));
+            TransactionState decided = apply(one -> one.end(producer, COMMIT, TV_2));
             assertThat(Transaction.marker(decided).getProducer()).isEqualTo(producer);
             complete();
-            assertThat(apply(one -> one.end(producer, true, true)).getProducer())
+            assertThat(apply(one -> one.end(producer, COMMIT, TV_2)).getProducer())
                     .isEqualTo(decided.getProducer());
             producer = decided.getProducer();
         }
@@ -195,7 +201,7 @@ final class TransactionTest {
         logEpoch = 94;
 
         assertThat(rules().timeLeft()).isZero();
-        assertThat(rejection(one -> one.end(producer, true, true))).isEqualTo("PRODUCER_FENCED");
+        assertThat(rejection(one -> one.end(producer, COMMIT, TV_2))).isEqualTo("PRODUCER_FENCED");
         assertThat(init(Optional.of(producer)).getId()).isNotEqualTo(producer.getId());
     }
 
@@ -204,7 +210,7 @@ final class TransactionTest {
         begin();
         Marker open = Transaction.marker(state);
         assertThat(rules().resolve(open)).isEqualTo(open);
-        var _ = apply(one -> one.end(producer, true, true));
+        var _ = apply(one -> one.end(producer, COMMIT, TV_2));
         complete();
 
         assertThat(rules().resolve(open).getKind()).isEqualTo(Marker.Kind.KIND_COMMIT);
@@ -226,7 +232,7 @@ final class TransactionTest {
         assertThat(isEvictedAfter(Duration.ofMinutes(1))).isTrue();
         begin();
         assertThat(isEvictedAfter(Duration.ofDays(9))).isFalse();
-        var _ = apply(one -> one.end(producer, true, false));
+        var _ = apply(one -> one.end(producer, COMMIT, TV_1));
         assertThat(isEvictedAfter(Duration.ofDays(9))).isFalse();
         complete();
 
@@ -239,11 +245,11 @@ final class TransactionTest {
         millis += Duration.ofDays(7).toMillis();
         begin();
         assertThat(apply(Transaction::expire).getPhase()).isEqualTo(Phase.PHASE_ONGOING);
-        var _ = apply(one -> one.end(producer, true, false));
+        var _ = apply(one -> one.end(producer, COMMIT, TV_1));
         complete();
 
         assertThat(apply(Transaction::expire).getPhase()).isEqualTo(Phase.PHASE_UNSPECIFIED);
-        assertThat(rejection(one -> one.join(producer, ORDERS, true)))
+        assertThat(rejection(one -> one.join(producer, ORDERS, ADD)))
                 .isEqualTo("INVALID_PRODUCER_ID_MAPPING");
     }
 }

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static proglog.named.LoneReplica.deadline;
+import static proglog.named.Transaction.AddMode.ADD;
+import static proglog.named.Transaction.Result.ABORT;
+import static proglog.named.Transaction.Result.COMMIT;
+import static proglog.named.Transaction.Version.TV_2;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -141,7 +145,9 @@ final class TransactionalReplicaTest {
     }
 
     private void end(String id, ProducerEpoch producer, boolean commits) {
-        var _ = coordinator.change(id, one -> one.end(producer, commits, true), deadline());
+        var _ =
+                coordinator.change(
+                        id, one -> one.end(producer, commits ? COMMIT : ABORT, TV_2), deadline());
     }
 
     private void tickUntil(String id, Phase phase) {
@@ -343,7 +349,7 @@ final class TransactionalReplicaTest {
                         .build();
         var _ =
                 coordinator.change(
-                        "app", one -> one.commitOffsets(producer, offsets, true), deadline());
+                        "app", one -> one.commitOffsets(producer, offsets, ADD), deadline());
         assertThat(groups()).isEmpty();
         replica.snapshot();
         close();
@@ -368,7 +374,7 @@ final class TransactionalReplicaTest {
         Group offsets = group.clone().putCommits(7, Commit.getDefaultInstance()).build();
         var _ =
                 coordinator.change(
-                        "app", one -> one.commitOffsets(producer, offsets, true), deadline());
+                        "app", one -> one.commitOffsets(producer, offsets, ADD), deadline());
 
         assertThatThrownBy(() ->
                         coordinator.deleteOffsets(
@@ -416,7 +422,10 @@ final class TransactionalReplicaTest {
                 };
         assertThatThrownBy(() ->
                         coordinator.change(
-                                "app", one -> one.end(producer, true, true), delaying, deadline()))
+                                "app",
+                                one -> one.end(producer, COMMIT, TV_2),
+                                delaying,
+                                deadline()))
                 .isInstanceOf(OutcomeUnknownException.class);
         var _ = coordinator.change("app", one -> one.abort(1), deadline());
         var _ = deadline().await(held.getFirst().get());
@@ -469,15 +478,13 @@ final class TransactionalReplicaTest {
         ProducerEpoch first = begin("first");
         var _ =
                 coordinator.change(
-                        "first", one -> one.commitOffsets(first, large, true), deadline());
+                        "first", one -> one.commitOffsets(first, large, ADD), deadline());
 
         ProducerEpoch second = begin("second");
 
         assertThatThrownBy(() ->
                         coordinator.change(
-                                "second",
-                                one -> one.commitOffsets(second, large, true),
-                                deadline()))
+                                "second", one -> one.commitOffsets(second, large, ADD), deadline()))
                 .hasMessageContaining("open transactions take");
     }
 
@@ -488,7 +495,7 @@ final class TransactionalReplicaTest {
 
         assertThatThrownBy(() -> begin("other")).hasMessageContaining("open transactions take");
         TransactionState decided =
-                coordinator.change("app", one -> one.end(producer, true, true), deadline());
+                coordinator.change("app", one -> one.end(producer, COMMIT, TV_2), deadline());
         assertThat(decided.getPhase()).isEqualTo(Phase.PHASE_PREPARE_COMMIT);
     }
 }
