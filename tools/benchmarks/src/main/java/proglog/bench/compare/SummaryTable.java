@@ -13,31 +13,15 @@ final class SummaryTable {
     private static final List<Column> OTHERS =
             List.of(
                     new Column("kafka-sync", "Kafka, syncing"),
-                    new Column("kafka", "Kafka, not syncing"),
-                    new Column("etcd", "etcd"));
+                    new Column("kafka", "Kafka, not syncing"));
 
-    private static final List<Row> EVENTS =
+    private static final List<Row> ROWS =
             List.of(
                     new Row("defaults-1-write", "writes/s, default settings, 1 partition"),
-                    new Row(
-                            "defaults-1-write" + WarmUp.FIRST_MINUTE,
-                            "the same in the nodes' first minute"),
                     new Row("defaults-12-write", "writes/s, default settings, 12 partitions"),
-                    new Row("zstd-1-write", "writes/s, zstd, 1 partition"),
-                    new Row("lz4-12-write", "writes/s, lz4, 12 partitions"),
-                    new Row("defaults-1-read", "reads/s, default settings, 1 partition"),
+                    new Row("lz4-12-write", "writes/s, lz4 and large batches, 12 partitions"),
                     new Row("defaults-12-read", "reads/s, default settings, 12 partitions"),
-                    new Row("zstd-1-read", "reads/s, zstd, 1 partition"),
-                    new Row("lz4-12-read", "reads/s, lz4, 12 partitions"),
-                    new Row("zstd-1-disk", "disk bytes per record, zstd"),
                     new Row("steady-p50", "end-to-end latency at 500 records/s, p50, ms"));
-
-    private static final List<Row> OWN_CLIENT =
-            List.of(
-                    new Row("batches", "writes/s in batches, 100 bytes"),
-                    new Row("large-batches", "writes/s in batches, 1 KiB"),
-                    new Row("reads", "reads/s, 100 bytes"),
-                    new Row("latency-p50", "latency of a single append, p50, µs"));
 
     private record Column(String system, String title) {}
 
@@ -63,29 +47,15 @@ final class SummaryTable {
 
     private String markdown() {
         List<String> lines = new ArrayList<>();
-        lines.add(line("", "Proglog", others.stream().map(Column::title)));
+        lines.add(line("keyed JSON of 350 bytes", "Proglog", others.stream().map(Column::title)));
         lines.add("|---|" + "---:|".repeat(1 + others.size()));
-        lines.addAll(
-                part("Kafka's client, keyed JSON of 350 bytes", OtherSystems.OURS_KAFKA, EVENTS));
-        lines.addAll(
-                part(
-                        "Each system's own client, incompressible records, one log",
-                        ProglogSystem.NAME,
-                        OWN_CLIENT));
-        return CompareTable.notices(report) + String.join("\n", lines) + "\n";
-    }
-
-    private List<String> part(String title, String ours, List<Row> rows) {
-        List<String> lines = new ArrayList<>();
-        for (Row row : rows) {
+        for (Row row : ROWS) {
             Stream<String> theirs =
                     others.stream().map(column -> figure(row, column.system()).orElse("–"));
-            figure(row, ours).ifPresent(figure -> lines.add(line(row.title(), figure, theirs)));
+            figure(row, OtherSystems.OURS_KAFKA)
+                    .ifPresent(figure -> lines.add(line(row.title(), figure, theirs)));
         }
-        if (!lines.isEmpty()) {
-            lines.addFirst("| **" + title + "** |" + " |".repeat(1 + others.size()));
-        }
-        return lines;
+        return CompareTable.notices(report) + String.join("\n", lines) + "\n";
     }
 
     private Optional<String> figure(Row row, String system) {

@@ -77,11 +77,11 @@ class CompareTableTest {
     void theSummaryHasWhatWasMeasured() {
         var latency =
                 Comparison.of(
-                        new ComparedLoad.Question("latency-p50", "", "µs", true),
-                        Map.of("ours", List.of(900.0), "etcd", List.of(1200.0)));
-        var firstMinute =
+                        new ComparedLoad.Question("steady-p50", "", "ms", true),
+                        Map.of("ours-kafka", List.of(900.0), "kafka", List.of(1200.0)));
+        var writes =
                 Comparison.of(
-                        new ComparedLoad.Question("defaults-1-write-first-minute", "", "", false),
+                        new ComparedLoad.Question("defaults-1-write", "", "", false),
                         Map.of("ours-kafka", List.of(7.0)));
         CompareReport report =
                 CompareReport.of(
@@ -90,19 +90,17 @@ class CompareTableTest {
                         "c0ffee",
                         REPORT.machine(),
                         Conditions.UNKNOWN,
-                        List.of(new CompareReport.Entrant("etcd", "3", "", true, "", -1)),
+                        List.of(new CompareReport.Entrant("kafka", "4", "", false, "", -1)),
                         Map.of(),
-                        List.of(latency, firstMinute));
+                        List.of(latency, writes));
 
         assertThat(SummaryTable.markdown(report))
                 .isEqualTo(
                         """
-                        |  | Proglog | etcd |
+                        | keyed JSON of 350 bytes | Proglog | Kafka, not syncing |
                         |---|---:|---:|
-                        | **Kafka's client, keyed JSON of 350 bytes** | | |
-                        | the same in the nodes' first minute | 7 | – |
-                        | **Each system's own client, incompressible records, one log** | | |
-                        | latency of a single append, p50, µs | 900 | 1,200 |
+                        | writes/s, default settings, 1 partition | 7 | – |
+                        | end-to-end latency at 500 records/s, p50, ms | 900 | 1,200 |
                         """);
     }
 
