@@ -2,21 +2,24 @@ package proglog.course;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import proglog.raft.sim.Repeats;
 
 /// A failed check, told as what happened, step by step. `./learn check` prints it whole.
 ///
-/// Steps and sentences that repeat are folded. A story that is still long leaves out its middle.
+/// Steps and sentences that repeat are folded. A story or a line that is still long leaves out its
+/// middle.
 public final class Story extends AssertionError {
 
     private static final int FIRST_SHOWN = 6;
     private static final int LAST_SHOWN = 14;
+    private static final Pattern LONG_LINE = Pattern.compile("(?m)^(.{300}).{21,}(.{80})$");
 
     /// @param broken the promise that was broken, in one sentence
     /// @param steps what led to it, in order
     /// @param advice what to look at in the code, as a question or a hint
     public Story(String broken, List<String> steps, String advice) {
-        super(broken + "\n\n" + text(steps) + advice);
+        super(withShortLines(broken + "\n\n" + text(steps) + advice));
     }
 
     /// The story of a call that does not end. It closes with where the reader's threads wait.
@@ -24,6 +27,11 @@ public final class Story extends AssertionError {
         List<String> all = new ArrayList<>(steps);
         all.addAll(WaitingThreads.ofTheReader());
         return new Story(broken, all, advice);
+    }
+
+    // A line may quote what the reader's code has returned, which has any length.
+    private static String withShortLines(String text) {
+        return LONG_LINE.matcher(text).replaceAll("$1 … $2");
     }
 
     private static String text(List<String> steps) {

@@ -13,6 +13,12 @@ import proglog.Deadline;
 final class StoryTest {
 
     @Test
+    void leavesOutTheMiddleOfALongLine() {
+        assertThat(new Story("a".repeat(500) + "z".repeat(500), List.of(), "Advice."))
+                .hasMessage("a".repeat(300) + " … " + "z".repeat(80) + "\n\nAdvice.");
+    }
+
+    @Test
     void foldsRepeatedStepsAndKeepsTheNumbersOfTheOthers() {
         List<String> steps =
                 IntStream.range(0, 100).mapToObj("append returns %s"::formatted).toList();
