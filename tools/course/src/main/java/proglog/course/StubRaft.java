@@ -85,7 +85,9 @@ public abstract class StubRaft implements Consensus<Long> {
     // the caller, because a check would otherwise wait for the retries of a client.
     private static <T> T elsewhere(Supplier<T> work) {
         try {
-            return CompletableFuture.supplyAsync(work, Thread::startVirtualThread).join();
+            return CompletableFuture.supplyAsync(work, Thread::startVirtualThread)
+                    .orTimeout(LIMIT_NANOS, TimeUnit.NANOSECONDS)
+                    .join();
         } catch (CompletionException thrown) {
             if (thrown.getCause() instanceof Error error) {
                 throw error;
