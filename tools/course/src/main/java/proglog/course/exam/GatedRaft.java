@@ -10,22 +10,16 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
 import proglog.Bytes;
-import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
-import proglog.consensus.ClusterNode;
-import proglog.consensus.CommandLog;
-import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
-import proglog.consensus.ConsensusStats;
 import proglog.consensus.Leadership;
-import proglog.consensus.NotLeaderException;
 import proglog.consensus.StateMachine;
+import proglog.course.StubRaft;
 
 /// A leader whose proposals wait until the exam commits or loses them. The node may call it from
 /// any thread, and the exam from one.
-final class GatedRaft implements Consensus<Long> {
+final class GatedRaft extends StubRaft {
 
     /// What Raft has on its own disk.
     ///
@@ -44,8 +38,15 @@ final class GatedRaft implements Consensus<Long> {
     private Bytes snapshot = Bytes.EMPTY;
 
     GatedRaft(ConsensusConfig config, StateMachine<Long> machine) {
+        super(config.self().name());
         this.config = config;
         this.machine = machine;
+        learn(List.of(config.self())).join();
+        lead(2);
+    }
+
+    void lead(long term) {
+        learn(new Leadership(term, Optional.of(config.self()), true)).join();
     }
 
     Duration electionTimeout() {
@@ -98,93 +99,18 @@ final class GatedRaft implements Consensus<Long> {
 
     private Long apply(Bytes command) {
         commands.add(command);
-        return machine.apply(2L * commands.size(), command); // real indexes have gaps, too
+        return apply(machine, commands.size(), command);
     }
 
     @Override
-    public CompletableFuture<Long> propose(long term, Bytes command) {
-        if (command.isEmpty() || command.byteAt(0) < 0) {
-            throw new IllegalArgumentException("a command must begin with a byte from 0 to 127");
-        }
-        if (term != leadership().term()) {
-            return CompletableFuture.failedFuture(
-                    new NotLeaderException(config.self().name(), leadership().leader()));
-        }
+    protected CompletableFuture<Long> replicate(Bytes command) {
         Proposal proposal = new Proposal(command, new CompletableFuture<>());
         waiting.add(proposal);
         return proposal.result();
     }
 
     @Override
-    public CompletableFuture<Void> barrier() {
+    protected CompletableFuture<Void> confirm() {
         return CompletableFuture.allOf(); // it applies each command as it commits it
-    }
-
-    @Override
-    public Leadership leadership() {
-        return new Leadership(2, Optional.of(config.self()), true);
-    }
-
-    @Override
-    public Registration listen(Consumer<Leadership> listener) {
-        listener.accept(leadership());
-        return () -> {};
-    }
-
-    @Override
-    public List<ClusterNode> nodes() {
-        return List.of(config.self());
-    }
-
-    @Override
-    public Registration watchNodes(Runnable listener) {
-        listener.run();
-        return () -> {};
-    }
-
-    @Override
-    public ClusterNode awaitLeader(Duration timeout) {
-        return leadership().leader().orElseThrow(() -> new LogUnavailableException("no leader"));
-    }
-
-    @Override
-    public CompletableFuture<Void> addVoter(ClusterNode node) {
-        return CompletableFuture.failedFuture(notScripted());
-    }
-
-    @Override
-    public CompletableFuture<Void> removeVoter(String name) {
-        return CompletableFuture.failedFuture(notScripted());
-    }
-
-    @Override
-    public CompletableFuture<Void> transferLeadership(String name) {
-        return CompletableFuture.failedFuture(notScripted());
-    }
-
-    @Override
-    public CompletableFuture<Void> snapshot() {
-        return CompletableFuture.failedFuture(notScripted());
-    }
-
-    @Override
-    public ConsensusStats stats() {
-        throw notScripted();
-    }
-
-    @Override
-    public Optional<CommandLog> commands() {
-        return Optional.empty();
-    }
-
-    private static LogUnavailableException notScripted() {
-        return new LogUnavailableException("the exam does not script this part of Raft");
-    }
-
-    @Override
-    public void close() {
-        while (hasProposal()) {
-            lose();
-        }
     }
 }
