@@ -74,16 +74,16 @@ final class EarlierProjectTest {
         }
         Course course = new Course(ROOT, reader);
         Project project = Project.of(new Workbook(course, InstantSource.system()));
-        RunCommand run = new RunCommand(project, System.out);
+        Programs programs = new Programs(project);
         String folder = ProjectFiles.JAVA + "mylog/" + name + "/";
 
-        assertThat(run.program(course.chapter(number), folder))
+        assertThat(programs.of(course.chapter(number), folder, List.of()))
                 .containsExactly("proglog.course.layers.GrownServer", number);
 
         Path main = project.folder().resolve(folder + "Main.java");
         Files.writeString(main, Files.readString(main).replace("serving", "my server:"));
 
-        assertThat(run.program(course.chapter(number), folder))
+        assertThat(programs.of(course.chapter(number), folder, List.of()))
                 .containsExactly("mylog." + name + ".Main");
     }
 

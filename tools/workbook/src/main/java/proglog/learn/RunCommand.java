@@ -7,9 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,20 +15,6 @@ import java.util.stream.Stream;
 /// The shell script runs the program in its own place, so that `kill -9` reaches the program. For
 /// that it names a file in `PROGLOG_RUN`, and gets the folder and Java's arguments there.
 record RunCommand(Project project, PrintStream out) {
-
-    // By chapter and first argument. They join several chapters, and run whatever `Main` a project
-    // has.
-    private static final Map<String, String> PROGRAMS =
-            Map.of(
-                    "3 serve",
-                    "proglog.course.storage.DurableServer",
-                    "9 cluster",
-                    "proglog.course.client.ClientCluster");
-
-    private static final String GROWN_SERVER = "proglog.course.layers.GrownServer";
-
-    // The hashes of the code of earlier starters' `Main`s, which ran chapter 5 or 6 alone.
-    private static final Set<Integer> OUTGROWN = Set.of(0x6329f8aa, 0x692b07a4, 0x9f1ec33e);
 
     int run(Chapter chapter, List<String> arguments) {
         List<Stage> stages = project.route().road().of(chapter);
@@ -67,7 +50,7 @@ record RunCommand(Project project, PrintStream out) {
         ClassPath classes = project.compiled(project.library(out), stages, out);
         java.addAll(List.of("-cp", classes.toString()));
         Chapter chapter = stages.getFirst().chapter();
-        java.addAll(given(chapter, arguments).map(List::of).orElse(program(chapter, folder)));
+        java.addAll(new Programs(project).of(chapter, folder, arguments));
         java.addAll(arguments);
         out.flush();
         try {
@@ -80,15 +63,6 @@ record RunCommand(Project project, PrintStream out) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /// The main class, and its first arguments. A project's files are never overwritten, so today's
-    /// program runs in place of an earlier starter's `Main`, unless the reader has changed that.
-    List<String> program(Chapter chapter, String folder) {
-        String code = project.files().texts().getOrDefault(folder + "Main.java", "");
-        return OUTGROWN.contains(code.replaceAll("//.*|\\s", "").hashCode())
-                ? List.of(GROWN_SERVER, String.valueOf(chapter.number()))
-                : List.of(folder.substring(ProjectFiles.JAVA.length()).replace('/', '.') + "Main");
     }
 
     // For `proglog.course.layers`: what the reader has finished up to this chapter, and the
@@ -107,12 +81,6 @@ record RunCommand(Project project, PrintStream out) {
         String named = System.getenv().getOrDefault("PROGLOG_CERTS", "");
         Path certs = project.root().resolve(named.isEmpty() ? "certs" : named);
         return List.of("-Dproglog.course.finished=" + finished, "-Dproglog.course.certs=" + certs);
-    }
-
-    private static Optional<String> given(Chapter chapter, List<String> arguments) {
-        return arguments.stream()
-                .findFirst()
-                .map(word -> PROGRAMS.get(chapter.number() + " " + word));
     }
 
     // As in an argument file of `java`.
