@@ -130,7 +130,7 @@ record Costs(Setup setup, Consumer<CalmNetwork> scene) implements Script {
     }
 
     // Afterwards the follower must cost no more than any other.
-    private static void mend(CalmNetwork calm, Runnable cause) {
+    private static void countRepair(CalmNetwork calm, Runnable cause) {
         calm.cutOff();
         calm.measure(Budget.REPAIR, cause);
         calm.settle();
@@ -141,7 +141,7 @@ record Costs(Setup setup, Consumer<CalmNetwork> scene) implements Script {
         grow(calm, COMMON);
         calm.cutOff("c");
         grow(calm, MISSED);
-        mend(calm, () -> {});
+        countRepair(calm, () -> {});
     }
 
     // b keeps entries of its term to itself, and c commits others. Then a has to find that out.
@@ -153,12 +153,12 @@ record Costs(Setup setup, Consumer<CalmNetwork> scene) implements Script {
         calm.append(MISSED);
         calm.elect("c");
         grow(calm, MISSED);
-        mend(calm, () -> calm.elect("a"));
+        countRepair(calm, () -> calm.elect("a"));
     }
 
     private static void replaceAVoter(CalmNetwork calm) {
         grow(calm, MISSED);
-        mend(calm, () -> calm.perform(new ClusterStep.AddVoter("a", "d")));
+        countRepair(calm, () -> calm.perform(new ClusterStep.AddVoter("a", "d")));
         calm.perform(new ClusterStep.RemoveVoter("a", "c"));
         calm.settle();
         without(calm, "b", "c");
@@ -168,7 +168,7 @@ record Costs(Setup setup, Consumer<CalmNetwork> scene) implements Script {
         calm.cutOff("c");
         grow(calm, MISSED);
         calm.perform(new ClusterStep.TakeSnapshot("a"));
-        mend(calm, () -> {});
+        countRepair(calm, () -> {});
         calm.perform(new ClusterStep.TakeSnapshot("a"));
         calm.measure(Budget.IDLE, () -> calm.pass(Budget.IDLE.ticks));
     }
