@@ -68,7 +68,8 @@ import proglog.grpc.StatusLine;
             "  proglog bench compare --json tools/benchmarks/results-compare.json --results"
                     + " docs/performance.md",
             "",
-            "Exit code: 0; 2 when the options are wrong or nothing could be measured."
+            "Exit code: 0; 1 when a figure is clearly worse than that of --checkout;"
+                    + " 2 when the options are wrong or nothing could be measured."
         })
 public final class CompareBench implements Callable<Integer> {
 
@@ -187,7 +188,10 @@ public final class CompareBench implements Callable<Integer> {
             if (!isMarkdown) { // the tables have them
                 report.notices().forEach(command.getErr()::println);
             }
-            return 0;
+            List<String> regressions =
+                    checkout.isPresent() ? Regressions.in(report.comparisons()) : List.of();
+            regressions.forEach(command.getErr()::println);
+            return regressions.isEmpty() ? 0 : 1;
         } catch (IOException | CommitLogException e) {
             command.getErr().println("nothing could be measured: " + e.getMessage());
             return 2;

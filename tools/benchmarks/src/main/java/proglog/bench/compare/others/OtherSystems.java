@@ -19,7 +19,9 @@ public final class OtherSystems implements AutoCloseable {
     private static final String ETCD = "etcd";
     private static final String NATS_SYNC = "nats-sync";
     private static final String NATS = "nats";
-    private static final String CHECKOUT_KAFKA = "checkout-kafka";
+
+    /// The name of another checkout's nodes when Kafka's client calls them.
+    public static final String CHECKOUT_KAFKA = "checkout-kafka";
 
     /// The name of our nodes when Kafka's client calls them.
     public static final String OURS_KAFKA = "ours-kafka";
