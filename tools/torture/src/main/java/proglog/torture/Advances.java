@@ -6,17 +6,11 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import proglog.torture.progress.GrantedTime;
 
 /// Records when one client advanced, and finds the times in which it stood still. For many threads.
 /// Times are nanoseconds since the start of the run.
 final class Advances {
-
-    /// The longest time without an acknowledged append, while a majority is well.
-    static final Duration APPEND_LIMIT = Duration.ofSeconds(15);
-
-    /// The same without a record for a consumer, who may first have to notice that its node is
-    /// sick.
-    static final Duration CONSUME_LIMIT = Duration.ofSeconds(25);
 
     private static final long PRECISION_NANOS = 20_000_000;
 
@@ -49,10 +43,10 @@ final class Advances {
         return stalls(periods).map(Advances::length).max(Duration::compareTo).orElse(Duration.ZERO);
     }
 
-    /// The stalls within `periods` that were longer than the limit.
-    List<Violation> violations(List<Sickness.Period> periods) {
+    /// The stalls within `periods` that were longer than the limit in granted `time`.
+    List<Violation> violations(List<Sickness.Period> periods, GrantedTime time) {
         return stalls(periods)
-                .filter(stall -> length(stall).compareTo(limit) > 0)
+                .filter(stall -> time.between(stall.start(), stall.end()).compareTo(limit) > 0)
                 .map(stall ->
                         new Violation(
                                 "clients advance while a majority is well",

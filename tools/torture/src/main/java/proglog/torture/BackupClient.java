@@ -10,6 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import proglog.OffsetRange;
 import proglog.agent.Backup;
@@ -20,26 +24,26 @@ import proglog.torture.transactions.TransactionLoad;
 
 /// A client that takes backups of any node over a slow link, restores each into a node of its own,
 /// and compares that node's logs, groups and transactions with what clients got. For one thread
-/// only, but for [#hasRestored].
+/// only, but for [#awaitBackup].
 final class BackupClient {
 
     private static final String PROMISE = "a backup that was written can be restored";
     private static final String LOG_CHANGED = "was deleted, moved or changed while it was sent";
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int PAUSE_MILLIS = 30_000;
     private static final int QUICK_RUN_PAUSE_MILLIS = 180_000; // each restore starts two JVMs
     private static final int RETRY_MILLIS = 2_000;
+    private static final int LAST_ATTEMPTS = 5;
 
     private final TortureCluster cluster;
     private final ChannelCredentials credentials;
     private final SlowLink link;
     private final DiskBudget budget;
-    private final Duration timeout;
+    private final AtomicInteger failures = new AtomicInteger();
     private final int pauseMillis;
     private final Random random;
     private final ClientContext context;
     private final ViolationLog violations;
-    private volatile boolean hasRestored; // written by the thread in run
+    private volatile boolean hasWritten; // written by the thread in run
 
     BackupClient(
             TortureCluster cluster,
@@ -52,9 +56,9 @@ final class BackupClient {
         this.budget = settings.budget();
         this.pauseMillis = settings.faults().isPresent() ? QUICK_RUN_PAUSE_MILLIS : PAUSE_MILLIS;
         this.random = new Random(settings.seed());
-        this.timeout = settings.partitionBudget().extend(TIMEOUT);
         // A piece of a backup waits about as long as the writers take to fill one.
-        this.link = new SlowLink(random, settings.timing().longest().dividedBy(50), timeout);
+        this.link =
+                new SlowLink(random, settings.timing().longest().dividedBy(50), new AtomicLong());
         this.context = context;
         this.violations = violations;
     }
@@ -74,6 +78,7 @@ final class BackupClient {
                     transactions.get().map(TransactionLoad::beforeBackup);
             pause = RETRY_MILLIS;
             if (acknowledged > 0 && write(node, file)) {
+                hasWritten = true;
                 check(
                         file,
                         "backup %s of %s".formatted(number, node),
@@ -85,16 +90,27 @@ final class BackupClient {
         }
     }
 
-    /// Whether it has tried to restore a backup.
-    boolean hasRestored() {
-        return hasRestored;
+    /// Waits until a backup has been written, which [#run] restores before it returns.
+    boolean awaitBackup() throws InterruptedException {
+        int enough = failures.get() + LAST_ATTEMPTS;
+        var _ =
+                context.patience()
+                        .await(() -> hasWritten || failures.get() >= enough, this::progress);
+        return hasWritten;
+    }
+
+    private List<?> progress() {
+        return List.of(link.received().get() + failures.get());
     }
 
     // A new connection has a small window, and does not take the whole backup at once.
-    private boolean write(TortureNode node, Path file) {
+    private boolean write(TortureNode node, Path file) throws InterruptedException {
         long start = context.history().now();
         try (NodeConnections own = NodeConnections.open(List.of(node), credentials)) {
-            String summary = Backup.write(ClientInterceptors.intercept(own.channel(1), link), file);
+            var channel = ClientInterceptors.intercept(own.channel(1), link);
+            String summary =
+                    context.patience()
+                            .call("the backup", () -> Backup.write(channel, file), this::progress);
             context.history()
                     .note(
                             "backup of %s, in %s ms: %s"
@@ -104,7 +120,11 @@ final class BackupClient {
                                                     .toMillis(),
                                             summary));
             return true;
-        } catch (IOException failure) {
+        } catch (ExecutionException | TimeoutException failure) {
+            if (failure.getCause() instanceof RuntimeException undocumented) {
+                throw undocumented;
+            }
+            failures.incrementAndGet();
             String why = "backup of %s: %s".formatted(node, failure.getMessage());
             context.history().note(why);
             context.figures().count("backups that failed");
@@ -134,7 +154,9 @@ final class BackupClient {
             if (failure.isEmpty() && !logs.isEmpty()) {
                 String target = "proglog:///%s:%s".formatted(node.host(), node.port());
                 try (Proglog client = Proglog.connect(target, credentials)) {
-                    failure = new RestoredLogs(client, context.figures()).compare(logs);
+                    failure =
+                            new RestoredLogs(client, context.figures(), context.patience())
+                                    .compare(logs);
                 }
             }
             if (failure.isEmpty() && transactions.isPresent()) {
@@ -148,7 +170,6 @@ final class BackupClient {
                 context.figures().count("backups restored and compared");
                 Files.delete(file);
             }
-            hasRestored = true;
         } finally {
             node.kill();
         }
@@ -158,7 +179,9 @@ final class BackupClient {
             throws IOException, InterruptedException {
         Process process = node.restore(file);
         try (ProcessControl _ = ProcessControl.ofChild(process)) {
-            if (!process.waitFor(timeout)) {
+            Path files = node.disk().data().resolveSibling("");
+            if (!context.patience()
+                    .await(() -> !process.isAlive(), () -> List.of(DiskWatch.mebibytes(files)))) {
                 return Optional.of("restore does not end");
             }
         }
@@ -171,13 +194,17 @@ final class BackupClient {
             throws IOException, InterruptedException {
         node.start(NodeStarter.Mode.RESTORED);
         try (NodeConnections own = NodeConnections.open(List.of(node), credentials)) {
-            if (!ClusterObserver.await(timeout, () -> own.next(1).isPresent())) {
+            if (!context.patience().await(() -> own.next(1).isPresent())) {
                 return Optional.of("the restored node does not come up");
             }
-            ClusterObserver.await(timeout, () -> own.next(1).orElse(0L) >= acknowledged);
+            context.patience()
+                    .await(
+                            () -> own.next(1).orElse(0L) >= acknowledged,
+                            () -> List.of(own.next(1)));
             OffsetRange all = new OffsetRange(0, own.next(1).orElse(0L));
             return shortfall(
-                    RangeReading.of(name, own.log(1)::stream, all, context.observed()),
+                    RangeReading.of(
+                            name, own.log(1)::stream, all, context.observed(), context.patience()),
                     acknowledged,
                     budget);
         }

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import proglog.torture.progress.Patience;
+import proglog.torture.progress.RunQueue;
 
 /// Gives the nodes of a run an archive of parsed classes, as the image and `./proglog up` do with
 /// their ahead-of-time cache. Without one, most of a restart would be class loading.
@@ -26,11 +28,13 @@ final class ClassArchive {
         TortureSettings writing = with(settings, "-XX:ArchiveClassesAtExit=" + archive);
         Capabilities bare = new Capabilities(Set.of(FaultKind.Need.NOTHING), List.of());
         try (TortureCluster cluster =
-                TortureCluster.prepare(writing, directory.resolve("rehearsal"), bare)) {
+                        TortureCluster.prepare(writing, directory.resolve("rehearsal"), bare);
+                RunQueue queue = RunQueue.start(System::nanoTime)) {
+            Patience patience = new Patience(queue.time(), Patience.RECOVERY);
             TortureNode node = cluster.voters().getFirst();
             node.startUpgraded(NodeStarter.Mode.BOOTSTRAP);
-            var _ = ClusterObserver.await(TortureRun.START, () -> !node.isRunning() || isUp(node));
-            var _ = node.stop();
+            var _ = patience.await(() -> !node.isRunning() || isUp(node));
+            var _ = node.stop(patience);
         }
         return with(settings, "-XX:SharedArchiveFile=" + archive); // Java ignores a missing one
     }

@@ -6,6 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import proglog.torture.progress.Patience;
 
 /// State shared by all clients: connections, history, and whether to continue. For many threads.
 final class ClientContext {
@@ -15,13 +16,16 @@ final class ClientContext {
     private final ObservedRecords observed = new ObservedRecords();
     private final LogLedger ledger = new LogLedger();
     private final Sickness sickness;
+    private final Patience patience;
     private final RunFigures figures = new RunFigures();
     private final List<Advances> advances = new CopyOnWriteArrayList<>();
     private final CountDownLatch over = new CountDownLatch(1);
     private final AtomicLong next = new AtomicLong();
     private final AtomicLong acknowledged = new AtomicLong();
 
-    ClientContext(NodeConnections connections, History history, Sickness sickness) {
+    ClientContext(
+            NodeConnections connections, History history, Sickness sickness, Patience patience) {
+        this.patience = patience;
         this.connections = connections;
         this.history = history;
         this.sickness = sickness;
@@ -45,6 +49,11 @@ final class ClientContext {
 
     Sickness sickness() {
         return sickness;
+    }
+
+    /// The patience for a recovery.
+    Patience patience() {
+        return patience;
     }
 
     RunFigures figures() {

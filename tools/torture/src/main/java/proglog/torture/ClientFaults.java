@@ -26,6 +26,7 @@ import proglog.Deadline;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
+import proglog.torture.progress.Patience;
 
 /// Faults of clients, while the nodes are well and no other fault runs. For many threads.
 record ClientFaults(
@@ -36,7 +37,6 @@ record ClientFaults(
 
     private static final String GOES_ON = "a client that is cut off from a leader goes on";
     private static final String NO_STALL = "a stalled client stalls no other";
-    private static final Duration ROUND_TRIP = Duration.ofSeconds(5); // on a busy machine, too
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int ROUNDS = 10; // at least
     private static final int CONNECTIONS = 8; // for each way to stall
@@ -71,9 +71,9 @@ record ClientFaults(
                     "a new client's append to the default log",
                     () -> LibraryWriter.appendOnce(fresh.log(), fault.number(), context));
             var _ = // the run checks their stalls at its end
-                    ClusterObserver.await(
-                            Advances.CONSUME_LIMIT.plus(ROUND_TRIP),
-                            () -> context.advances().stream().allMatch(one -> one.hasAny(since)));
+                    context.patience()
+                            .await(() ->
+                                    context.advances().stream().allMatch(one -> one.hasAny(since)));
             Thread.sleep(Duration.ofNanos(end.remainingNanos()));
         } finally {
             cluster.network().mendClients(node.number());
@@ -81,13 +81,13 @@ record ClientFaults(
     }
 
     private void goesOn(String what, Callable<?> call) throws InterruptedException {
-        timed(GOES_ON, what, Advances.CONSUME_LIMIT, call);
+        timed(GOES_ON, what, Patience.FAILOVER, call);
     }
 
     private boolean timed(String promise, String what, Duration limit, Callable<?> call)
             throws InterruptedException {
         long start = context.history().now();
-        var broken = OperatorChecks.inTime(promise, what, limit, call);
+        var broken = OperatorChecks.inTime(promise, what, context.patience().of(limit), call);
         broken.ifPresent(violations::add);
         context.figures()
                 .raise(
@@ -118,13 +118,18 @@ record ClientFaults(
                     timed(
                             "Kafka's clients are served",
                             "a round trip",
-                            TortureRun.START,
+                            Patience.RECOVERY,
                             roundTrip);
             openStalled(leader, log.name(), sockets);
             Deadline end = Deadline.after(fault.hold());
             for (int round = 0; isWell && (round < ROUNDS || !end.hasPassed()); round++) {
                 Thread.sleep(PAUSE);
-                isWell = timed(NO_STALL, "to produce and fetch a record", ROUND_TRIP, roundTrip);
+                isWell =
+                        timed(
+                                NO_STALL,
+                                "to produce and fetch a record",
+                                Patience.RESPONSE,
+                                roundTrip);
             }
         } finally {
             for (KafkaSocket socket : sockets) {

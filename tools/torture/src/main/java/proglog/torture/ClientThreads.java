@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import proglog.loadbalance.Proglog;
+import proglog.torture.progress.Patience;
 
 /// Runs all clients, each in its own thread. For one thread only.
 final class ClientThreads implements AutoCloseable {
@@ -32,7 +33,7 @@ final class ClientThreads implements AutoCloseable {
     static ClientThreads start(ClientContext context, Proglog library, long seed, Timing timing) {
         long pauseMillis = timing.pause().toMillis();
         ClientThreads clients = new ClientThreads(context);
-        Advances appends = context.expect("the writers", Advances.APPEND_LIMIT);
+        Advances appends = context.expect("the writers", Patience.ELECTION);
         for (int number = 1; number <= WRITERS; number++) {
             Writer writer = Writer.of(number, seed, context);
             clients.start(
@@ -53,10 +54,10 @@ final class ClientThreads implements AutoCloseable {
 
     private void startUsersOf(Proglog library, long pauseMillis) {
         LibraryWriter writer = new LibraryWriter(library.log(), context);
-        Advances appends = context.expect("the library's writer", Advances.APPEND_LIMIT);
+        Advances appends = context.expect("the library's writer", Patience.ELECTION);
         start(finishing, appends.client(), () -> writer.run(pauseMillis, appends));
         for (int number = 1; number <= CONSUMERS; number++) {
-            Advances records = context.expect("consumer " + number, Advances.CONSUME_LIMIT);
+            Advances records = context.expect("consumer " + number, Patience.FAILOVER);
             TailingReader consumer =
                     new TailingReader(records.client(), library::consumer, context);
             start(

@@ -1,29 +1,33 @@
 package proglog.torture;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import proglog.Deadline;
+import proglog.torture.progress.Patience;
 import proglog.v1.Server;
 
 /// Observes the cluster as a client does, and restarts nodes as systemd does. For many threads.
 final class ClusterObserver {
 
     private static final int ADMIN_PORT = 8403;
+    private static final String READY = "ready";
     private static final Duration STEP = Duration.ofMillis(50);
     private static final Duration ELECTION = Duration.ofSeconds(5);
-
-    // About 1 MB. Nodes share the processors, and their compiler does not use the instructions for
-    // AES.
-    private static final int COPIED_RECORDS_PER_SECOND = 6_000;
+    private static final Pattern UNREADY = Pattern.compile("\\d+ of its replicas");
 
     private final TortureCluster cluster;
     private final ClientContext context;
@@ -33,23 +37,6 @@ final class ClusterObserver {
         this.cluster = cluster;
         this.context = context;
         this.violations = violations;
-    }
-
-    /// A condition to wait for.
-    interface Condition {
-        boolean holds() throws InterruptedException;
-    }
-
-    /// Waits until `condition` holds; returns whether it does.
-    static boolean await(Duration timeout, Condition condition) throws InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
-        while (!condition.holds()) {
-            if (System.nanoTime() - end > 0) {
-                return false;
-            }
-            Thread.sleep(STEP);
-        }
-        return true;
     }
 
     /// The leader, as reported by one of `asked`; empty if there is none in time.
@@ -77,52 +64,70 @@ final class ClusterObserver {
                 .findFirst();
     }
 
-    /// `timeout`, and the time in which a slow node copies the whole log.
-    Duration withCopying(Duration timeout) {
-        return timeout.plusSeconds(context.next() / COPIED_RECORDS_PER_SECOND);
+    /// Waits until the processes of all voters have started, and serve the default log.
+    void awaitStart() throws InterruptedException {
+        var _ =
+                context.patience()
+                        .of(Patience.RECOVERY)
+                        .await(() -> {
+                            restartEnded();
+                            return lengths().size() == cluster.voters().size();
+                        });
     }
 
     /// Waits until `node` answers clients.
-    boolean awaitAnswer(TortureNode node, Duration timeout) throws InterruptedException {
-        return await(timeout, () -> context.connections().servers(node.number()).isPresent());
+    boolean awaitAnswer(TortureNode node) throws InterruptedException {
+        return context.patience()
+                .await(() -> context.connections().servers(node.number()).isPresent());
     }
 
     /// Waits until `/health/ready` of every regular node responds with 200.
-    boolean awaitAllReady(Duration timeout) throws InterruptedException {
-        return awaitSupervised(
-                timeout, () -> cluster.voters().stream().allMatch(ClusterObserver::isReady));
+    boolean awaitAllReady() throws InterruptedException {
+        return awaitSupervised(() -> cluster.voters().stream().allMatch(ClusterObserver::isReady));
     }
 
     private static boolean isReady(TortureNode node) {
+        return readiness(node).equals(READY);
+    }
+
+    private static String readiness(TortureNode node) {
         try {
-            return probe(node, ELECTION) == HttpURLConnection.HTTP_OK;
+            return probe(node, Patience.RESPONSE);
         } catch (IOException _) {
-            return false;
+            return "no response";
         }
     }
 
-    /// The status code of the readiness probe of `node`.
-    static int probe(TortureNode node, Duration timeout) throws IOException {
+    /// Sends a readiness probe to `node`, and returns in a few words how far the node is.
+    static String probe(TortureNode node, Duration limit) throws IOException {
         URI probe = URI.create("http://%s:%s/health/ready".formatted(node.host(), ADMIN_PORT));
         var connection = (HttpURLConnection) probe.toURL().openConnection(Proxy.NO_PROXY);
-        connection.setConnectTimeout((int) timeout.toMillis());
-        connection.setReadTimeout((int) timeout.toMillis());
+        connection.setConnectTimeout((int) limit.toMillis());
+        connection.setReadTimeout((int) limit.toMillis());
         try {
-            return connection.getResponseCode();
+            if (connection.getResponseCode() == HttpURLConnection.HTTP_OK) {
+                return READY;
+            }
+            try (InputStream body = connection.getErrorStream()) {
+                String checks =
+                        body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
+                return UNREADY.matcher(checks)
+                        .results()
+                        .map(MatchResult::group)
+                        .findFirst()
+                        .orElse("not ready");
+            }
         } finally {
             connection.disconnect();
         }
     }
 
     /// Waits until `node` is, or is no longer, a voter according to another node.
-    boolean awaitVoter(TortureNode node, boolean isVoter, Duration timeout)
-            throws InterruptedException {
-        return awaitSupervised(
-                timeout,
-                () ->
-                        cluster.voters().stream()
-                                .filter(other -> other != node && other.isRunning())
-                                .anyMatch(other -> confirms(other, node.name(), isVoter)));
+    boolean awaitVoter(TortureNode node, boolean isVoter) throws InterruptedException {
+        return awaitSupervised(() ->
+                cluster.voters().stream()
+                        .filter(other -> other != node && other.isRunning())
+                        .anyMatch(other -> confirms(other, node.name(), isVoter)));
     }
 
     private boolean confirms(TortureNode asked, String name, boolean isVoter) {
@@ -135,35 +140,54 @@ final class ClusterObserver {
     }
 
     /// Waits until `node` has all records acknowledged so far.
-    boolean awaitCaughtUp(TortureNode node, Duration timeout) throws InterruptedException {
+    boolean awaitCaughtUp(TortureNode node) throws InterruptedException {
         long min = context.next();
-        return awaitSupervised(timeout, () -> next(node).orElse(-1L) >= min);
+        return awaitSupervised(() -> next(node).orElse(-1L) >= min);
     }
 
     /// Waits until all voters have all records acknowledged so far.
-    boolean awaitAllCaughtUp(Duration timeout) throws InterruptedException {
+    boolean awaitAllCaughtUp() throws InterruptedException {
         long min = context.next();
         return awaitSupervised(
-                timeout,
                 () -> cluster.voters().stream().allMatch(node -> next(node).orElse(-1L) >= min));
     }
 
     /// Waits until `more` appends are acknowledged.
-    boolean awaitAppends(long more, Duration timeout) throws InterruptedException {
+    boolean awaitAppends(long more) throws InterruptedException {
         long enough = context.acknowledged() + more;
-        return awaitSupervised(timeout, () -> context.acknowledged() >= enough);
+        return awaitSupervised(() -> context.acknowledged() >= enough);
     }
 
     /// Waits until `condition` holds, and meanwhile restarts nodes that have exited, as systemd or
     /// Kubernetes would.
-    boolean awaitSupervised(Duration timeout, BooleanSupplier condition)
+    boolean awaitSupervised(BooleanSupplier condition, Supplier<List<?>> milestones)
             throws InterruptedException {
-        return await(
-                timeout,
-                () -> {
-                    restartEnded();
-                    return condition.getAsBoolean();
-                });
+        return context.patience()
+                .await(
+                        () -> {
+                            restartEnded();
+                            return condition.getAsBoolean();
+                        },
+                        milestones);
+    }
+
+    private boolean awaitSupervised(BooleanSupplier condition) throws InterruptedException {
+        long goal = context.next();
+        return awaitSupervised(
+                condition,
+                () ->
+                        cluster.all().stream()
+                                .filter(TortureNode::isRunning)
+                                .map(node -> milestone(node, goal))
+                                .toList());
+    }
+
+    // Records beyond the `goal` are no progress, because the clients never stop appending. A
+    // snapshot on its way shows only on the disk.
+    private String milestone(TortureNode node, long goal) {
+        long next = Math.min(goal, next(node).orElse(-1L));
+        long copied = next < goal ? DiskWatch.mebibytes(node.disk().data()) : 0;
+        return "%s %s %s %s".formatted(node, next, copied, readiness(node));
     }
 
     /// Restarts the nodes that have ended by themselves, and checks that they had a reason.

@@ -26,6 +26,7 @@ import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.StoredMessage;
 import proglog.logs.v1.LogsGrpc;
 import proglog.logs.v1.Retention;
+import proglog.torture.progress.Patience;
 import proglog.v1.ConsumeRequest;
 
 /// A compacted topic in a run. Its one idempotent producer derives each record from the record's
@@ -44,7 +45,6 @@ record CompactedTopic(
             "a compacted topic holds the latest value of each key, and no deleted key";
     private static final int BURST = 13;
     private static final Duration TOMBSTONES = Duration.ofSeconds(4);
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     static Message recordAt(long offset) {
         boolean isTombstone = offset % 40 >= 30 && offset % 2 == 0;
@@ -87,7 +87,7 @@ record CompactedTopic(
         SortedMap<Long, Message> read = new TreeMap<>();
         try (MessageConsumer consumer = log.consumer(0)) {
             while (consumer.position() < end) {
-                StoredMessage next = consumer.poll(PATIENCE).orElseThrow();
+                StoredMessage next = consumer.poll(Patience.CLIENT_TIMEOUT).orElseThrow();
                 read.put(next.offset(), next.message());
             }
         }
@@ -120,9 +120,9 @@ record CompactedTopic(
         settings.putAll(
                 Map.of(
                         "delivery.timeout.ms",
-                        (int) PATIENCE.toMillis(),
+                        (int) Patience.CLIENT_TIMEOUT.toMillis(),
                         "max.block.ms",
-                        PATIENCE.toMillis(),
+                        Patience.CLIENT_TIMEOUT.toMillis(),
                         "compression.type",
                         "lz4"));
         List<TortureNode> nodes = cluster.voters();
@@ -158,7 +158,7 @@ record CompactedTopic(
     }
 
     private void requireShrunk(TortureNode node, long end) throws InterruptedException {
-        if (!ClusterObserver.await(TortureRun.START, () -> check(node, end) <= end / 4 + 10)) {
+        if (!context.patience().await(() -> check(node, end) <= end / 4 + 10)) {
             violations.add("a compacted topic shrinks to its keys", "not on " + node);
         }
     }

@@ -1,6 +1,7 @@
 package proglog.torture;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,15 @@ final class DiskWatch {
                             .ifPresent(violations::add);
                 }
             }
+        }
+    }
+
+    /// The [#bytes] below `data` in MiB, as a measure of progress.
+    static long mebibytes(Path data) {
+        try {
+            return bytes(data) / DiskBudget.MEBIBYTE;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 

@@ -29,7 +29,9 @@ final class FaultInjector {
             ClientContext context,
             ViolationLog violations) {
         this.partitions = new PartitionFaults(cluster);
-        this.members = new MembershipFaults(observer, recovery, context.sickness(), violations);
+        this.members =
+                new MembershipFaults(
+                        observer, recovery, context.sickness(), context.patience(), violations);
         this.files = new FileFaults(observer, context, violations);
         this.logs = new LogFaults(cluster, operator, context, violations);
         this.clients = new ClientFaults(cluster, operator, context, violations);

@@ -25,7 +25,8 @@ record FileFaults(ClusterObserver observer, ClientContext context, ViolationLog 
                             node.name(),
                             context.connections().log(node.number())::stream,
                             new OffsetRange(Math.max(0, next - RECORDS), next),
-                            context.observed());
+                            context.observed(),
+                            context.patience());
             if (isAlone && context.sickness().count() == faults) {
                 reading.failure().ifPresent(why -> violations.add("every log can be read", why));
             }
@@ -41,7 +42,7 @@ record FileFaults(ClusterObserver observer, ClientContext context, ViolationLog 
             node.bringUp();
             Thread.sleep(fault.hold());
             // The other fault of the episode may keep the node down, or the others from a majority.
-            if (!observer.awaitCaughtUp(node, observer.withCopying(TortureRun.START))) {
+            if (!observer.awaitCaughtUp(node)) {
                 violations.addTimeout("a node with a corrupt file rejoins", node, fault);
             }
         }

@@ -27,7 +27,7 @@ record FinalCheck(
             Checker.checkReaders(context.observed().differences()).forEach(violations::add);
             return;
         }
-        observer.awaitAllCaughtUp(settings.recoveryTimeout());
+        observer.awaitAllCaughtUp();
         Map<String, Long> lengths = observer.lengths();
         List<RangeReading> logs = new ArrayList<>();
         for (TortureNode node : cluster.voters()) {
@@ -51,7 +51,8 @@ record FinalCheck(
                         node.name(),
                         context.connections().log(node.number())::stream,
                         new OffsetRange(0, length),
-                        context.observed());
+                        context.observed(),
+                        context.patience());
         if (log.failure().isPresent()) {
             violations.add("every log can be read", log.failure().get());
         } else if (!settings.budget().isKeptBy(log)) {

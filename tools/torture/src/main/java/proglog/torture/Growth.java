@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -27,7 +26,6 @@ record Growth(
     private static final int ZONES = 3;
     private static final int WATCH_PAUSE_MILLIS = 300;
     private static final int ATTEMPTS = 3;
-    private static final Duration REBALANCE = Duration.ofMinutes(5);
     private static final String ENDS = "a rebalance ends";
 
     /// Runs the next episode, and returns whether the cluster has recovered from it.
@@ -63,7 +61,7 @@ record Growth(
     private void watch() throws InterruptedException {
         var watch = new SyncedReplicaWatch(context.sickness()::isSick);
         while (context.pause(WATCH_PAUSE_MILLIS)) {
-            watch.see(operator.list(), context.history().now()).forEach(violations::add);
+            watch.see(operator.list(), context.patience().time().now()).forEach(violations::add);
             context.figures().count("listings checked for three synced replicas");
         }
     }
@@ -98,7 +96,8 @@ record Growth(
                 if (attempt == 0 && awaitMove(command) && !faults.inject()) {
                     return false;
                 }
-                if (!observer.awaitSupervised(REBALANCE, () -> !command.isAlive())) {
+                if (!observer.awaitSupervised(
+                        () -> !command.isAlive(), () -> said().lines().toList())) {
                     return fails(ENDS);
                 }
             } finally {
@@ -132,7 +131,9 @@ record Growth(
     }
 
     private boolean awaitMove(Process command) throws InterruptedException {
-        var _ = observer.awaitSupervised(REBALANCE, () -> hasMoved() || !command.isAlive());
+        var _ =
+                observer.awaitSupervised(
+                        () -> hasMoved() || !command.isAlive(), () -> said().lines().toList());
         return hasMoved();
     }
 
@@ -168,12 +169,10 @@ record Growth(
                                         .count()
                                 == ZONES;
         Optional<String> wrong =
-                operator.await(
-                        TortureRun.START,
-                        all ->
-                                !all.isEmpty()
-                                        && all.stream().allMatch(isSpread)
-                                        && spread(all, holders) <= 2);
+                operator.await(all ->
+                        !all.isEmpty()
+                                && all.stream().allMatch(isSpread)
+                                && spread(all, holders) <= 2);
         wrong.ifPresent(
                 logs -> violations.add("a rebalance spreads replicas over nodes and zones", logs));
         context.figures().count("rebalances completed");
@@ -210,14 +209,10 @@ record Growth(
 
     private boolean allHaveLeaders() throws InterruptedException {
         Optional<String> wrong =
-                operator.await(
-                        TortureRun.START,
-                        all ->
-                                !all.isEmpty()
-                                        && all.stream()
-                                                .noneMatch(log -> log.getLeader().isEmpty()));
+                operator.await(all ->
+                        !all.isEmpty() && all.stream().noneMatch(log -> log.getLeader().isEmpty()));
         wrong.ifPresent(logs -> violations.add("every log survives the loss of a zone", logs));
-        if (!observer.awaitAppends(2, TortureRun.START)) {
+        if (!observer.awaitAppends(2)) {
             violations.add("every log survives the loss of a zone", "not the default log");
         }
         return wrong.isEmpty();
@@ -230,8 +225,8 @@ record Growth(
             context.history().note(node + " is removed");
             context.sickness().begins(node.name());
             cluster.expect(cluster.voters().stream().filter(other -> other != node).toList());
-            var _ = node.stop();
-            if (!observer.awaitVoter(node, false, TortureRun.START)) {
+            var _ = node.stop(context.patience());
+            if (!observer.awaitVoter(node, false)) {
                 violations.add("a node that leaves is removed from the voters", node.name());
                 return false;
             }

@@ -55,7 +55,7 @@ final class IdleClient implements AutoCloseable {
     Map<Integer, Long> append(Collection<Integer> partitions) {
         Map<Integer, Long> sent = new HashMap<>();
         partitions.forEach(partition -> sent.put(partition, values.getAndIncrement()));
-        long start = context.history().now();
+        long start = context.patience().time().now();
         Map<Integer, Long> offsets = new HashMap<>();
         call(KafkaSocket.produce(IdlePartitions.TOPIC, sent, COMMIT), ProduceResponse.class)
                 .stream()
@@ -63,7 +63,7 @@ final class IdleClient implements AutoCloseable {
                 .flatMap(topic -> topic.partitionResponses().stream())
                 .filter(partition -> partition.errorCode() == Errors.NONE.code())
                 .forEach(partition -> offsets.put(partition.index(), partition.baseOffset()));
-        long end = context.history().now();
+        long end = context.patience().time().now();
         sent.forEach((partition, value) -> {
             Long offset = offsets.get(partition);
             var outcome = offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
@@ -76,7 +76,7 @@ final class IdleClient implements AutoCloseable {
 
     /// Asks for the end offsets of `partitions`.
     void listOffsets(Collection<Integer> partitions) {
-        long start = context.history().now();
+        long start = context.patience().time().now();
         call(KafkaSocket.listEnds(IdlePartitions.TOPIC, partitions), ListOffsetsResponse.class)
                 .stream()
                 .flatMap(response -> response.topics().stream())
@@ -90,7 +90,7 @@ final class IdleClient implements AutoCloseable {
 
     /// Fetches each partition from its offset in `from`, and returns the successful reads.
     List<Read> fetch(Map<Integer, Long> from) {
-        long start = context.history().now();
+        long start = context.patience().time().now();
         List<FetchResponseData.PartitionData> partitions =
                 call(KafkaSocket.fetch(IdlePartitions.TOPIC, from), FetchResponse.class).stream()
                         .flatMap(response -> response.data().responses().stream())

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /// What the clients of [IdlePartitions] were told, and its comparison with the final partitions.
 /// Every append has a value of its own, and is sent once. For many threads. Times are nanoseconds
-/// since the start of the run.
+/// of granted time.
 final class IdleHistory {
 
     static final String LOST = "no acknowledged record is lost";

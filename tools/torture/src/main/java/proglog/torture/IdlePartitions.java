@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import proglog.CommitLogException;
-import proglog.Deadline;
 import proglog.torture.IdleHistory.Freshness;
 import proglog.torture.IdleHistory.Read;
 import proglog.torture.IdleHistory.Stored;
+import proglog.torture.progress.Wait;
 
 /// A topic with many partitions, of which clients use a changing few, so that those fall idle and
 /// wake during the faults. No client uses the others between the first fault and the last recovery,
@@ -127,7 +127,7 @@ final class IdlePartitions {
         Random random = new Random(settings.seed());
         while (context.pause(4 * PAUSE_MILLIS)) {
             int partition = ofThisTurn().get(random.nextInt(WRITTEN_AT_ONCE + 1));
-            long start = context.history().now();
+            long start = context.patience().time().now();
             try {
                 String name = partition == 0 ? TOPIC : TOPIC + ":" + partition;
                 long next = operator.client().log(name).offsets().next();
@@ -210,16 +210,16 @@ final class IdlePartitions {
             Collection<Integer> partitions,
             BiFunction<IdleClient, List<Integer>, Set<Integer>> step)
             throws InterruptedException {
-        Duration limit = settings.partitionBudget().extend(settings.recoveryTimeout());
-        Deadline deadline = Deadline.after(limit);
+        Wait wait = context.patience().begin();
         Set<Integer> left = new TreeSet<>(partitions);
         List<IdleClient> clients = cluster.voters().stream().map(this::client).toList();
         try {
-            for (int turn = 0; !left.isEmpty() && !deadline.hasPassed(); turn++) {
+            for (int turn = 0; !left.isEmpty() && !wait.hasPassed(); turn++) {
                 List<Integer> asked = List.copyOf(left);
-                for (int i = 0; i < asked.size() && !deadline.hasPassed(); i += PER_REQUEST) {
+                for (int i = 0; i < asked.size() && !wait.hasPassed(); i += PER_REQUEST) {
                     List<Integer> some = asked.subList(i, Math.min(asked.size(), i + PER_REQUEST));
                     left.removeAll(step.apply(clients.get(turn % clients.size()), some));
+                    wait.reach(left.size());
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }
@@ -229,11 +229,8 @@ final class IdlePartitions {
         if (!left.isEmpty()) {
             violations.add(
                     promise,
-                    "not %s partitions within %s s, such as %s"
-                            .formatted(
-                                    left.size(),
-                                    limit.toSeconds(),
-                                    left.stream().limit(10).toList()));
+                    "not %s partitions, such as %s"
+                            .formatted(left.size(), left.stream().limit(10).toList()));
         }
     }
 }

@@ -33,6 +33,8 @@ import proglog.grpc.Parts;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.StoredMessage;
 import proglog.security.TlsFiles;
+import proglog.torture.progress.Patience;
+import proglog.torture.progress.Wait;
 import proglog.torture.transactions.Route;
 
 /// Kafka's clients for Java in a run: a producer for each codec, and a group of two consumers. At
@@ -48,7 +50,6 @@ final class KafkaClients {
     private static final int BATCH_BYTES = 200; // about four records
     private static final int TURN = 3 * BURST; // records of a producer before the next one sends
     private static final int SINGLE_READS = 20; // of a partition
-    private static final Duration PATIENCE = Duration.ofMinutes(5); // more than any episode takes
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration CALL =
             Duration.ofSeconds(5); // then a client gives a hanging node up
@@ -130,10 +131,14 @@ final class KafkaClients {
         try {
             produce(pauseMillis);
             var _ =
-                    Deadline.after(PATIENCE)
-                            .poll(
-                                    POLL,
-                                    () -> histories.stream().allMatch(KafkaHistory::isDelivered));
+                    context.patience()
+                            .await(
+                                    () -> histories.stream().allMatch(KafkaHistory::isDelivered),
+                                    () ->
+                                            List.of(
+                                                    histories.stream()
+                                                            .mapToLong(KafkaHistory::committed)
+                                                            .sum()));
             for (int partition = 0; partition < PARTITIONS; partition++) {
                 List<Long> numbers = readAll(partition);
                 readThroughGrpc(partition, numbers);
@@ -165,8 +170,8 @@ final class KafkaClients {
 
     private KafkaProducer<byte[], Long> producer(Route route, String codec) {
         Map<String, Object> own = new HashMap<>(route.settings());
-        own.put("delivery.timeout.ms", (int) PATIENCE.toMillis());
-        own.put("max.block.ms", PATIENCE.toMillis());
+        own.put("delivery.timeout.ms", (int) Patience.CLIENT_TIMEOUT.toMillis());
+        own.put("max.block.ms", Patience.CLIENT_TIMEOUT.toMillis());
         own.put("batch.size", BATCH_BYTES);
         own.put("linger.ms", 20);
         own.put("compression.type", codec);
@@ -249,12 +254,15 @@ final class KafkaClients {
     private List<Long> readAll(int partition) {
         List<TopicPartition> place = List.of(new TopicPartition(NAME, partition));
         List<Long> numbers = new ArrayList<>();
-        Deadline deadline = Deadline.after(PATIENCE);
+        Wait wait = context.patience().begin();
         try (var consumer = consumer(Route.direct(settings), Map.of())) {
             consumer.assign(place);
-            long end = consumer.endOffsets(place, PATIENCE).getOrDefault(place.getFirst(), 0L);
-            while (numbers.size() < end && !deadline.hasPassed()) {
+            long end =
+                    consumer.endOffsets(place, Patience.CLIENT_TIMEOUT)
+                            .getOrDefault(place.getFirst(), 0L);
+            while (numbers.size() < end && !wait.hasPassed()) {
                 consumer.poll(POLL).forEach(record -> numbers.add(checked(record)));
+                wait.reach(numbers.size());
             }
         }
         return numbers;
@@ -278,7 +286,7 @@ final class KafkaClients {
         NamedLog log = operator.client().log(logOf(partition));
         try (var consumer = log.consumer(0)) {
             for (int offset = 0; offset < numbers.size(); offset++) {
-                var found = consumer.poll(PATIENCE).map(StoredMessage::message);
+                var found = consumer.poll(Patience.CLIENT_TIMEOUT).map(StoredMessage::message);
                 history.read("a gRPC stream", offset, numbers.get(offset), found);
                 if (found.isEmpty()) {
                     return;

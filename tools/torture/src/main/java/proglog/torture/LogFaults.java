@@ -13,11 +13,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLContext;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.serialization.LongSerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import proglog.Bytes;
@@ -27,6 +30,8 @@ import proglog.loadbalance.MessageConsumer;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogInfo;
+import proglog.torture.progress.Patience;
+import proglog.torture.progress.Wait;
 
 /// What an operator does to named logs under load, while no other fault runs. For many threads.
 record LogFaults(
@@ -35,22 +40,37 @@ record LogFaults(
         ClientContext context,
         ViolationLog violations) {
 
+    private static final String IDEMPOTENT = "enable.idempotence=true";
+    private static final short METADATA_VERSION = 9;
     private static final List<String> PRODUCERS =
-            List.of("enable.idempotence=true", "enable.idempotence=false", "acks=0");
+            List.of(IDEMPOTENT, "enable.idempotence=false", "acks=0");
     private static final int CHANGES = 4;
     private static final Duration STEADY =
             Duration.ofSeconds(7); // a log's leader may change after 5
     private static final Duration SEND_PAUSE = Duration.ofMillis(5);
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final TopicPartition RECREATED = new TopicPartition("recreated", 0);
 
     /// Changes the retention of a topic several times, while Kafka's producers write to it.
+    ///
+    /// An election may lose or double the records of a producer without idempotence. The fault is
+    /// then repeated, so that a change which itself causes elections still fails the run.
     void changeRetention(Fault fault) throws IOException, InterruptedException {
-        operator.withLog("retention", STEADY, (log, _) -> changeRetention(log, fault));
+        List<Violation> inDoubt = new ArrayList<>();
+        Wait wait = context.patience().begin();
+        do {
+            inDoubt.clear();
+            operator.withLog(
+                    "retention", STEADY, (log, _) -> inDoubt.addAll(changeRetention(log, fault)));
+        } while (!inDoubt.isEmpty() && !wait.hasPassed());
+        inDoubt.forEach(one ->
+                violations.add(
+                        one.promise(), one.evidence() + ", and each attempt had an election"));
     }
 
-    private void changeRetention(NamedLog log, Fault fault)
+    // Returns the violations that an election may explain, and reports the others.
+    private List<Violation> changeRetention(NamedLog log, Fault fault)
             throws IOException, InterruptedException {
+        int epoch = leaderEpoch(log.name());
         Map<String, Object> settings = KafkaClients.settings(cluster, "root");
         AtomicBoolean isOver = new AtomicBoolean();
         Map<String, CompletableFuture<Long>> sent = new HashMap<>();
@@ -64,7 +84,10 @@ record LogFaults(
             }
             for (int days = 1; days <= CHANGES; days++) {
                 long end = log.offsets().next();
-                var _ = ClusterObserver.await(TIMEOUT, () -> log.offsets().next() > end + 100);
+                var _ =
+                        context.patience()
+                                .of(Patience.FAILOVER)
+                                .await(() -> log.offsets().next() > end + 100);
                 operator.retainFor(log.name(), days);
                 Thread.sleep(fault.hold().dividedBy(CHANGES));
             }
@@ -72,12 +95,45 @@ record LogFaults(
             isOver.set(true);
         }
         long all = sent.values().stream().mapToLong(CompletableFuture::join).sum();
-        var _ = ClusterObserver.await(STEADY, () -> log.offsets().next() >= all); // acks=0
-        List<Message> stored = LogOperator.readAll(log);
+        // Records with acks=0 may still be on their way.
+        var _ =
+                context.patience()
+                        .of(Patience.RESPONSE)
+                        .await(
+                                () -> log.offsets().next() >= all,
+                                () -> List.of(log.offsets().next()));
+        List<Message> stored = LogOperator.readAll(log, context.patience());
+        boolean hadElection = leaderEpoch(log.name()) != epoch;
+        List<Violation> inDoubt = new ArrayList<>();
         sent.forEach((producer, count) ->
                 OperatorChecks.storedOnce(producer, count.join(), numbers(stored, producer))
-                        .ifPresent(violations::add));
+                        .ifPresent(
+                                hadElection && !producer.equals(IDEMPOTENT)
+                                        ? inDoubt::add
+                                        : violations::add));
         context.figures().raise("most records sent during changes of retention", all);
+        context.figures().add("changes of retention with an election", hadElection ? 1 : 0);
+        return inDoubt;
+    }
+
+    // The highest that any node knows.
+    private int leaderEpoch(String topic) throws IOException {
+        SSLContext tls = KafkaSocket.tls(KafkaClients.settings(cluster, "root"));
+        var request = new MetadataRequest.Builder(List.of(topic), false).build(METADATA_VERSION);
+        int epoch = -1;
+        for (TortureNode node : cluster.voters()) {
+            try (KafkaSocket socket = KafkaSocket.connect(node, tls)) {
+                epoch =
+                        ((MetadataResponse) socket.call(request))
+                                .data().topics().stream()
+                                        .flatMap(one -> one.partitions().stream())
+                                        .mapToInt(partition -> partition.leaderEpoch())
+                                        .reduce(epoch, Math::max);
+            } catch (IOException failure) {
+                context.history().note("%s tells no leader epoch: %s".formatted(node, failure));
+            }
+        }
+        return epoch;
     }
 
     // Sends the numbers from 0 on, with its setting as their key. Returns how many.
@@ -114,7 +170,7 @@ record LogFaults(
             NamedLog own = operator.create(name);
             NamedLog others = other.log(name);
             var _ = others.append(message);
-            var _ = LogOperator.savePosition(own);
+            var _ = operator.savePosition(own);
             admin.alterConsumerGroupOffsets(name, Map.of(RECREATED, new OffsetAndMetadata(1)))
                     .all()
                     .get();
@@ -123,7 +179,7 @@ record LogFaults(
                             () ->
                                     OperatorChecks.isReplaced(
                                             "another client",
-                                            TIMEOUT,
+                                            context.patience().begin(),
                                             () -> others.append(message)),
                             Thread.ofVirtual().name(name)::start);
             operator.delete(name);
@@ -132,7 +188,10 @@ record LogFaults(
             for (NamedLog old : List.of(own, others)) {
                 String handle =
                         old == own ? "the client that deleted it" : "another client, again,";
-                OperatorChecks.isReplaced(handle, Duration.ZERO, () -> old.append(message))
+                OperatorChecks.isReplaced(
+                                handle,
+                                context.patience().of(Duration.ZERO).begin(),
+                                () -> old.append(message))
                         .ifPresent(violations::add);
             }
             checkEmpty(fresh, admin);
@@ -212,7 +271,7 @@ record LogFaults(
     }
 
     private void expect(String promise, Predicate<LogInfo> ofEachLog) throws InterruptedException {
-        operator.await(TortureRun.START, all -> !all.isEmpty() && all.stream().allMatch(ofEachLog))
+        operator.await(all -> !all.isEmpty() && all.stream().allMatch(ofEachLog))
                 .ifPresent(logs -> violations.add(promise, logs));
     }
 }

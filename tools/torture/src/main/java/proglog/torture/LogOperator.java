@@ -19,6 +19,8 @@ import proglog.loadbalance.Proglog;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.Retention;
+import proglog.torture.progress.Patience;
+import proglog.torture.progress.Wait;
 
 /// Creates, inspects and deletes named logs with the client library. For many threads.
 ///
@@ -30,7 +32,6 @@ final class LogOperator {
     static final String READER = "reader";
 
     private static final Retention KEEP_ALL = Retention.newBuilder().setBytes(0).build();
-    private static final Duration PATIENCE = Duration.ofMinutes(5); // more than any episode takes
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final int LIST_PAUSE_MILLIS = 50;
     private static final int DESCRIBED = 16;
@@ -39,12 +40,15 @@ final class LogOperator {
     private final ChannelCredentials credentials;
     private final Proglog client;
     private final History history;
+    private final Patience patience;
 
     LogOperator(
             TortureCluster cluster,
             ChannelCredentials credentials,
             Proglog client,
-            History history) {
+            History history,
+            Patience patience) {
+        this.patience = patience;
         this.cluster = cluster;
         this.credentials = credentials;
         this.client = client;
@@ -108,17 +112,22 @@ final class LogOperator {
         }
     }
 
-    private TortureNode steadyLeader(String name, Duration steady) throws InterruptedException {
-        Deadline deadline = Deadline.after(TortureRun.START);
+    private TortureNode steadyLeader(String name, Duration steady) {
+        Wait wait = patience.begin();
         do {
             String leader = client.logs().describe(name).getLeader();
             if (!leader.isEmpty()
-                    && !ClusterObserver.await(
-                            steady,
-                            () -> !client.logs().describe(name).getLeader().equals(leader))) {
+                    && !Deadline.after(steady)
+                            .poll(
+                                    Duration.ofMillis(LIST_PAUSE_MILLIS),
+                                    () ->
+                                            !client.logs()
+                                                    .describe(name)
+                                                    .getLeader()
+                                                    .equals(leader))) {
                 return cluster.voter(leader);
             }
-        } while (deadline.pause(RETRY));
+        } while (wait.pause(RETRY));
         throw new IllegalStateException(name + " keeps no leader");
     }
 
@@ -139,11 +148,12 @@ final class LogOperator {
 
     /// Waits until the list of all logs meets `condition`. Describes the logs otherwise, and first
     /// those that are not whole.
-    Optional<String> await(Duration timeout, Predicate<List<LogInfo>> condition)
-            throws InterruptedException {
-        Deadline deadline = Deadline.after(timeout);
+    Optional<String> await(Predicate<List<LogInfo>> condition) throws InterruptedException {
+        Wait wait = patience.begin();
         for (List<LogInfo> all = list(); !condition.test(all); all = list()) {
-            if (deadline.hasPassed()) {
+            wait.reach("led: " + all.stream().filter(log -> !log.getLeader().isEmpty()).count());
+            wait.reach("whole: " + all.stream().filter(LogOperator::isWhole).count());
+            if (wait.hasPassed()) {
                 return Optional.of(describe(all));
             }
             Thread.sleep(Math.max(LIST_PAUSE_MILLIS, all.size())); // a long list is a load, too
@@ -177,30 +187,32 @@ final class LogOperator {
         return log.getCopiesList().stream().map(CopyInfo::getNode).sorted().toList();
     }
 
-    static List<Message> readAll(NamedLog log) throws InterruptedException {
+    static List<Message> readAll(NamedLog log, Patience patience) throws InterruptedException {
         long end = log.offsets().next();
         List<Message> all = new ArrayList<>();
         try (MessageConsumer consumer = log.consumer(0)) {
             while (all.size() < end) {
-                all.add(next(consumer));
+                all.add(next(consumer, patience));
             }
         }
         return all;
     }
 
     /// Saves the position of [#READER] after the first record of `log`, and returns it.
-    static long savePosition(NamedLog log) throws InterruptedException {
+    long savePosition(NamedLog log) throws InterruptedException {
         try (MessageConsumer consumer = log.consumer(READER)) {
             if (consumer.position() == 0) {
-                var _ = next(consumer);
+                var _ = next(consumer, patience);
                 consumer.save();
             }
             return consumer.position();
         }
     }
 
-    private static Message next(MessageConsumer consumer) throws InterruptedException {
-        return consumer.poll(Advances.CONSUME_LIMIT)
+    private static Message next(MessageConsumer consumer, Patience patience)
+            throws InterruptedException {
+        return patience.of(Patience.FAILOVER)
+                .next(consumer::poll)
                 .orElseThrow(() -> new LogUnavailableException("no record comes"))
                 .message();
     }
@@ -212,7 +224,7 @@ final class LogOperator {
 
     /// Retries `call`, which is about the log `name`, for longer than any episode takes.
     <T> T insist(String name, Call<T> call) throws InterruptedException {
-        Deadline deadline = Deadline.after(PATIENCE);
+        Deadline deadline = Deadline.after(Patience.CLIENT_TIMEOUT);
         while (true) {
             try {
                 return call.make();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
@@ -96,16 +97,26 @@ public final class Main implements Callable<Integer> {
         try (StatusLine progress = StatusLine.onStandardError(err)) {
             Capabilities capabilities = Capabilities.here();
             TortureSettings asked = change.apply(options.settings());
+            Optional<NodeProgram> baseline = options.baseline();
             if (asked.hasTransactions()) {
                 capabilities = capabilities.lacking(OtherClient.lacks());
             }
             capabilities.requireEverything();
             capabilities.lacks().forEach(lack -> err.println("proglog torture: " + lack));
             Path directory = directory();
-            progress.show("archiving the nodes' classes");
-            TortureSettings settings = ClassArchive.addTo(asked, directory);
-            TortureReport report = TortureRun.of(settings, directory, capabilities, progress);
-            progress.show("");
+            TortureReport report = run(asked, directory, capabilities, progress);
+            if (baseline.isPresent() && report.passed()) {
+                TortureReport other =
+                        run(
+                                asked.with(asked.kinds(), asked.timing(), baseline.get()),
+                                Files.createDirectories(directory.resolve("baseline")),
+                                capabilities,
+                                progress);
+                err.println(
+                        "proglog torture: of the baseline's report, only the recoveries count:");
+                err.println(MarkdownReport.of(other).indent(4));
+                report = report.comparedWith(other);
+            }
             print(report);
             cleanUp(directory, report);
             return report.passed() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
@@ -115,6 +126,16 @@ public final class Main implements Callable<Integer> {
         } catch (IllegalArgumentException mistake) {
             throw new CommandLine.ParameterException(spec.commandLine(), mistake.getMessage());
         }
+    }
+
+    private static TortureReport run(
+            TortureSettings asked, Path directory, Capabilities capabilities, StatusLine progress)
+            throws IOException, InterruptedException {
+        progress.show("archiving the nodes' classes");
+        TortureSettings settings = ClassArchive.addTo(asked, directory);
+        TortureReport report = TortureRun.of(settings, directory, capabilities, progress);
+        progress.show("");
+        return report;
     }
 
     private Path directory() throws IOException {

@@ -1,28 +1,29 @@
 package proglog.torture;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import proglog.torture.progress.Patience;
 
 /// Faults in which nodes join, leave or restart on request. For many threads.
 final class MembershipFaults {
 
-    private static final Duration MEMBERSHIP = Duration.ofSeconds(30);
-
     private final ClusterObserver observer;
     private final RecoveryWatch recovery;
     private final Sickness sickness;
+    private final Patience patience;
     private final ViolationLog violations;
 
     MembershipFaults(
             ClusterObserver observer,
             RecoveryWatch recovery,
             Sickness sickness,
+            Patience patience,
             ViolationLog violations) {
         this.observer = observer;
         this.recovery = recovery;
         this.sickness = sickness;
+        this.patience = patience;
         this.violations = violations;
     }
 
@@ -33,7 +34,7 @@ final class MembershipFaults {
             sickness.begins(node.name());
             stop(node);
             node.start();
-            if (observer.awaitCaughtUp(node, observer.withCopying(TortureRun.START))) {
+            if (observer.awaitCaughtUp(node)) {
                 sickness.ends(node.name());
             }
             Thread.sleep(fault.hold().dividedBy(nodes.size()));
@@ -45,17 +46,14 @@ final class MembershipFaults {
         fault.hold(
                 () -> {
                     spare.start(NodeStarter.Mode.JOIN_TEMPORARILY);
-                    // A busy machine starts a process slowly, which is not the cluster's time.
-                    observer.awaitAnswer(spare, TortureRun.START);
-                    if (!observer.awaitVoter(spare, true, observer.withCopying(MEMBERSHIP))
-                            || !observer.awaitCaughtUp(spare, MEMBERSHIP)) {
+                    if (!observer.awaitVoter(spare, true) || !observer.awaitCaughtUp(spare)) {
                         violations.addTimeout(
                                 "a node that joins gets a vote and the log", spare, fault);
                     }
                 },
                 () -> {
                     stop(spare);
-                    if (!observer.awaitVoter(spare, false, MEMBERSHIP)) {
+                    if (!observer.awaitVoter(spare, false)) {
                         violations.addTimeout(
                                 "a node that leaves is removed from the voters", spare, fault);
                     }
@@ -67,9 +65,9 @@ final class MembershipFaults {
     void replaceDisk(TortureNode node, Fault fault) throws IOException, InterruptedException {
         stop(node);
         node.start(NodeStarter.Mode.JOIN_TEMPORARILY);
-        observer.awaitCaughtUp(node, observer.withCopying(TortureRun.START));
+        observer.awaitCaughtUp(node);
         stop(node);
-        if (observer.awaitVoter(node, false, MEMBERSHIP)) {
+        if (observer.awaitVoter(node, false)) {
             node.disk().wipe(); // only after it lost its vote: a voter must not forget its state
         } else {
             violations.addTimeout("a node that leaves is removed from the voters", node, fault);
@@ -104,7 +102,7 @@ final class MembershipFaults {
         emptied.kill();
         emptied.disk().wipe();
         emptied.start();
-        observer.awaitAnswer(emptied, TortureRun.START);
+        observer.awaitAnswer(emptied);
         Thread.sleep(fault.hold());
         sickness.begins(other.name());
         stop(other);
@@ -113,7 +111,7 @@ final class MembershipFaults {
 
     /// Stops `node` with SIGTERM.
     private void stop(TortureNode node) throws InterruptedException {
-        if (node.isRunning() && !node.stop()) {
+        if (node.isRunning() && !node.stop(patience)) {
             violations.add("a node stops when it is asked to", node.name() + " did not");
         }
         node.kill();

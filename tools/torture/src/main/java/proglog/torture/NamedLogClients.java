@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import proglog.CommitLogException;
 import proglog.logs.v1.LogInfo;
+import proglog.torture.progress.Patience;
 import proglog.torture.transactions.Brokers;
 import proglog.torture.transactions.OtherClient;
 import proglog.torture.transactions.Route;
@@ -76,10 +77,10 @@ final class NamedLogClients {
             Duration life = settings.timing().longest().multipliedBy(4).plusSeconds(30);
             clients.add(name, () -> writer.run(life, 4 * settings.timing().pause().toMillis()));
         }
-        var _ = ClusterObserver.await(TortureRun.START, () -> operator.list().size() == first);
+        var _ = context.patience().await(() -> operator.list().size() >= first);
         new KafkaClients(cluster, routes(), operator, settings.seed(), context, violations)
                 .start(clients, 16 * settings.timing().pause().toMillis());
-        var _ = ClusterObserver.await(TortureRun.START, () -> operator.list().size() == count());
+        var _ = context.patience().await(() -> operator.list().size() == count());
         clients.add("operator", this::operate);
         startedAt = context.history().now();
     }
@@ -155,7 +156,7 @@ final class NamedLogClients {
         load.createTopics();
         transactions = Optional.of(load);
         clients.add("transactions", load::run);
-        if (!ClusterObserver.await(TortureRun.START, load::hasResults)) {
+        if (!context.patience().await(load::hasResults)) {
             violations.add(
                     "transactions commit in a healthy cluster", "no result before the faults");
         }
@@ -170,13 +171,13 @@ final class NamedLogClients {
                         .collect(Collectors.joining("\n", "\n", "\n"));
         Files.writeString(
                 cluster.accessList().resolve("policy.csv"), rights, StandardOpenOption.APPEND);
-        ClusterObserver.Condition areInForce =
+        Patience.Condition areInForce =
                 () ->
                         cluster.voters().stream()
                                 .allMatch(node ->
                                         context.connections()
                                                 .permitsAskingFor(node.number(), name));
-        if (!ClusterObserver.await(TortureRun.START, areInForce)) {
+        if (!context.patience().await(areInForce)) {
             throw new IOException("the nodes reject the ACL for named logs: see the server logs");
         }
     }
@@ -203,18 +204,16 @@ final class NamedLogClients {
     void awaitCommit() throws InterruptedException {
         if (settings.hasTransactions() && settings.former().isEmpty()) {
             var _ =
-                    ClusterObserver.await(
-                            TortureRun.START,
-                            () ->
+                    context.patience()
+                            .await(() ->
                                     context.isOver()
                                             || transactions
                                                     .filter(TransactionLoad::hasResults)
                                                     .isPresent());
         }
         var _ =
-                ClusterObserver.await(
-                        TortureRun.START,
-                        () -> {
+                context.patience()
+                        .await(() -> {
                             List<LogLedger.Expected> logs = context.ledger().expected();
                             return context.isOver()
                                     || logs.isEmpty()
@@ -260,11 +259,8 @@ final class NamedLogClients {
     Optional<String> awaitWhole() throws InterruptedException {
         return writers.isEmpty()
                 ? Optional.empty()
-                : operator.await(
-                        settings.partitionBudget().extend(settings.recoveryTimeout()),
-                        all ->
-                                all.size() == count()
-                                        && all.stream().allMatch(LogOperator::isWhole));
+                : operator.await(all ->
+                        all.size() == count() && all.stream().allMatch(LogOperator::isWhole));
     }
 
     /// Checks that the writers have advanced while no two of a log's three nodes were sick.
@@ -277,7 +273,9 @@ final class NamedLogClients {
                                         Math.max(startedAt, period.start()), period.end()))
                         .toList();
         for (NamedLogWriter writer : writers) {
-            writer.advances().violations(promised).forEach(violations::add);
+            writer.advances()
+                    .violations(promised, context.patience().time())
+                    .forEach(violations::add);
             context.figures()
                     .raise(
                             "longest stall of a named log while one node at most was sick, ms",

@@ -10,6 +10,7 @@ import proglog.OutcomeUnknownException;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.UnexpectedEndException;
+import proglog.torture.progress.Patience;
 
 /// A client that owns one name. Again and again it creates that log, appends to it, reads it back
 /// and deletes it. For one thread only.
@@ -34,7 +35,7 @@ final class NamedLogWriter {
         this.random = random;
         this.context = context;
         this.violations = violations;
-        this.advances = new Advances("the writer of " + name, Advances.CONSUME_LIMIT);
+        this.advances = new Advances("the writer of " + name, Patience.FAILOVER);
     }
 
     Advances advances() {
@@ -55,11 +56,11 @@ final class NamedLogWriter {
                 if (!hasPosition && history.end() > 0) {
                     ledger.saved(
                             LogOperator.READER,
-                            operator.insist(name, () -> LogOperator.savePosition(log)));
+                            operator.insist(name, () -> operator.savePosition(log)));
                     hasPosition = true;
                 }
             }
-            history.check(operator.insist(name, () -> LogOperator.readAll(log)))
+            history.check(operator.insist(name, () -> LogOperator.readAll(log, context.patience())))
                     .forEach(violations::add);
             ledger.ends();
             operator.delete(name);

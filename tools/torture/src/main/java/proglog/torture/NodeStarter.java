@@ -46,7 +46,7 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
     }
 
     /// Starts `node`, and appends its output to its log file. In an upgrade, its first start is one
-    /// of the former version.
+    /// of the former version, whose output has a file of its own and is not judged.
     Process start(TortureNode node, Mode mode, boolean isFirst) throws IOException {
         NodeProgram program =
                 settings.former()
@@ -109,6 +109,10 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
             command.add("--kafka-port=" + KafkaClients.PORT);
         }
         command.addAll(program.options());
+        Path output =
+                program.equals(settings.program())
+                        ? node.logFile()
+                        : node.logFile().resolveSibling("said-before-upgrade.log");
         ProcessBuilder builder =
                 new ProcessBuilder(ProcessControl.inOwnSession(command))
                         .directory(
@@ -116,7 +120,7 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
                                         .resolve("..")
                                         .toFile()) // by default they are in ./certs
                         .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(node.logFile().toFile()));
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
         builder.environment().putAll(node.environment());
         Process process = builder.start();
         process.getOutputStream().close();

@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import proglog.CommitLogException;
-import proglog.Deadline;
 import proglog.grpc.LogReplacedException;
+import proglog.torture.progress.Patience;
+import proglog.torture.progress.Wait;
 
 /// Checks what clients see during the faults of [LogFaults] and [ClientFaults].
 final class OperatorChecks {
@@ -52,10 +51,9 @@ final class OperatorChecks {
                                                 commit.map(String::valueOf).orElse("none"))));
     }
 
-    /// Runs `append` again and again, and checks that it learns within `timeout` that its log was
+    /// Runs `append` again and again, and checks that it learns during `wait` that its log was
     /// deleted.
-    static Optional<Violation> isReplaced(String handle, Duration timeout, Runnable append) {
-        Deadline deadline = Deadline.after(timeout);
+    static Optional<Violation> isReplaced(String handle, Wait wait, Runnable append) {
         String last;
         do {
             try {
@@ -66,20 +64,19 @@ final class OperatorChecks {
             } catch (CommitLogException other) {
                 last = other.toString();
             }
-        } while (deadline.pause(RETRY));
+        } while (wait.pause(RETRY));
         return Optional.of(
                 new Violation(
                         "a client of a deleted log fails with LogReplacedException",
                         "%s gets %s".formatted(handle, last)));
     }
 
-    /// Checks that `work` succeeds within `limit`, and interrupts it otherwise.
-    static Optional<Violation> inTime(String promise, String what, Duration limit, Callable<?> work)
+    /// Checks that `work` succeeds before `patience` ends, and interrupts it otherwise.
+    static Optional<Violation> inTime(
+            String promise, String what, Patience patience, Callable<?> work)
             throws InterruptedException {
-        FutureTask<?> task = new FutureTask<>(work);
-        Thread.ofVirtual().name(what).start(task);
         try {
-            task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = patience.call(what, work, List::of);
             return Optional.empty();
         } catch (ExecutionException failure) {
             return Optional.of(
@@ -87,9 +84,9 @@ final class OperatorChecks {
         } catch (TimeoutException _) {
             return Optional.of(
                     new Violation(
-                            promise, "%s takes more than %s ms".formatted(what, limit.toMillis())));
-        } finally {
-            task.cancel(true);
+                            promise,
+                            "%s takes more than %s ms"
+                                    .formatted(what, patience.stall().toMillis())));
         }
     }
 

@@ -3,14 +3,17 @@ package proglog.torture;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import proglog.torture.progress.GrantedTime;
+import proglog.torture.progress.Patience;
 
 /// Checks that the readiness probes respond in time, whether with 200 or not. A probe counts once
 /// its process has responded to an earlier one, and unless a fault excuses it. For many threads.
 final class ProbeWatch {
 
     private static final String PROMISE = "a readiness probe responds in time";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int PAUSE_MILLIS = 500;
 
     private final ClientContext context;
@@ -33,22 +36,28 @@ final class ProbeWatch {
         }
     }
 
-    /// Probes `node` until the run is over, and reports its slowest probe if that exceeds `limit`.
-    void run(TortureNode node, Duration limit) throws InterruptedException {
+    /// Probes `node` until the run is over, and reports its slowest probe if that exceeds
+    /// `elapsedLimit`. Without that limit, it counts granted time.
+    void run(TortureNode node, Optional<Duration> elapsedLimit) throws InterruptedException {
+        Duration limit = elapsedLimit.orElse(Patience.RESPONSE);
+        LongSupplier clock =
+                elapsedLimit.isPresent() ? context.history()::now : context.patience().time()::now;
         Duration slowest = Duration.ZERO;
         boolean hasResponded = false;
         while (context.pause(PAUSE_MILLIS)) {
             long before = changes.get();
-            long start = context.history().now();
+            long start = clock.getAsLong();
             try {
-                var _ = ClusterObserver.probe(node, PATIENCE.plus(limit));
+                var _ =
+                        ClusterObserver.probe(
+                                node, limit.multipliedBy(GrantedTime.MAX_SLOWDOWN + 1L));
             } catch (SocketTimeoutException _) {
                 // The probe counts with the time that it has waited.
             } catch (IOException _) {
                 hasResponded = false; // the process has ended, or is starting
                 continue;
             }
-            Duration taken = Duration.ofNanos(context.history().now() - start);
+            Duration taken = Duration.ofNanos(clock.getAsLong() - start);
             if (hasResponded && before % 2 == 0 && changes.get() == before) {
                 note(node, taken, limit);
                 slowest = taken.compareTo(slowest) > 0 ? taken : slowest;

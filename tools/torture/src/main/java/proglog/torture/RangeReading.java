@@ -1,6 +1,5 @@
 package proglog.torture;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import proglog.LogCursor;
 import proglog.LogRecord;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
+import proglog.torture.progress.Patience;
 
 /// The records that a node returned for a range of offsets. Immutable.
 ///
@@ -25,8 +25,6 @@ record RangeReading(
         long valueBytes,
         Optional<String> failure) {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
     RangeReading {
         entries = List.copyOf(entries);
     }
@@ -37,15 +35,16 @@ record RangeReading(
             String node,
             LongFunction<LogCursor> source,
             OffsetRange range,
-            ObservedRecords observed)
+            ObservedRecords observed,
+            Patience patience)
             throws InterruptedException {
         List<FinalLog.Entry> entries = new ArrayList<>();
         long bytes = 0;
         long offset = range.first();
-        String failure = "no record within " + TIMEOUT.toSeconds() + " s";
+        String failure = "no record comes";
         try (LogCursor cursor = source.apply(offset)) {
             for (; offset < range.next(); offset++) {
-                Optional<LogRecord> record = cursor.poll(TIMEOUT);
+                Optional<LogRecord> record = patience.of(Patience.FAILOVER).next(cursor::poll);
                 if (record.isEmpty()) {
                     break;
                 }
@@ -57,7 +56,7 @@ record RangeReading(
             if (cause instanceof OffsetOutOfRangeException outside
                     && outside.range().first() > offset) {
                 long first = Math.min(outside.range().first(), range.next());
-                return of(node, source, new OffsetRange(first, range.next()), observed);
+                return of(node, source, new OffsetRange(first, range.next()), observed, patience);
             }
             failure = cause.toString();
         }

@@ -22,12 +22,10 @@ import proglog.Deadline;
 final class RecoveryWatch {
 
     private static final String TOPIC = "wide";
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration COMMIT = Duration.ofSeconds(3); // then it asks again
     private static final Duration RETRY = Duration.ofMillis(200);
 
     private final RecoveryGoal goal;
-    private final PartitionBudget budget;
     private final TortureCluster cluster;
     private final ClusterObserver observer;
     private final History history;
@@ -45,7 +43,6 @@ final class RecoveryWatch {
             History history,
             ViolationLog violations) {
         this.goal = settings.goal();
-        this.budget = settings.partitionBudget();
         this.cluster = cluster;
         this.observer = observer;
         this.history = history;
@@ -67,24 +64,21 @@ final class RecoveryWatch {
             return true;
         }
         long healed = history.now();
-        Duration patience = observer.withCopying(budget.extend(PATIENCE));
         Map<Integer, Acknowledged> appended = new ConcurrentHashMap<>();
         List<Thread> producers = new ArrayList<>();
         try {
             for (TortureNode node : cluster.voters()) {
                 producers.add(Thread.ofVirtual().name(TOPIC).start(() -> produce(node, appended)));
             }
-            if (!observer.awaitAllReady(patience)) {
+            if (!observer.awaitAllReady()) {
                 return fails(
                         RecoveryTimes.READY,
-                        "not within %s s after %s; %s"
-                                .formatted(
-                                        patience.toSeconds(),
-                                        after,
-                                        appendsSince(healed, appended)));
+                        "the recovery has stalled after %s; %s"
+                                .formatted(after, appendsSince(healed, appended)));
             }
             long ready = history.now();
-            if (!observer.awaitSupervised(patience, () -> lacking(appended).isEmpty())) {
+            if (!observer.awaitSupervised(
+                    () -> lacking(appended).isEmpty(), () -> List.of(appended.size()))) {
                 return fails(
                         RecoveryTimes.APPENDS,
                         "not %s after %s".formatted(lacking(appended), after));

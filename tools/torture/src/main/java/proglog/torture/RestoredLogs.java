@@ -1,30 +1,29 @@
 package proglog.torture;
 
 import io.grpc.StatusRuntimeException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import proglog.CommitLogException;
+import proglog.LogUnavailableException;
 import proglog.cluster.v1.ListPositionsRequest;
 import proglog.cluster.v1.StoredPosition;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogsGrpc;
+import proglog.torture.progress.Patience;
 
 /// Compares the named logs and groups of a restored node with the ledger. For one thread only.
 ///
 /// @param client a client of the restored node
-record RestoredLogs(Proglog client, RunFigures figures) {
-
-    private static final Duration GROUPS = Duration.ofSeconds(20); // until their log has a leader
+record RestoredLogs(Proglog client, RunFigures figures, Patience patience) {
 
     /// The first difference from `expected`.
     Optional<String> compare(List<LogLedger.Expected> expected) throws InterruptedException {
         for (LogLedger.Expected log : expected) {
             try {
+                var _ = patience.await(() -> isServed(log.name()));
                 Optional<String> difference = compare(log);
                 if (difference.isPresent()) {
                     return difference;
@@ -41,8 +40,8 @@ record RestoredLogs(Proglog client, RunFigures figures) {
             figures.count("compacted topics compared in restored backups");
             return CompactedTopic.compareRestored(client.log(log.name()), log.end());
         }
-        List<Message> records = LogOperator.readAll(client.log(log.name()));
-        var _ = ClusterObserver.await(GROUPS, () -> log.compare(positions(log.name())).isEmpty());
+        List<Message> records = LogOperator.readAll(client.log(log.name()), patience);
+        var _ = patience.await(() -> log.compare(positions(log.name())).isEmpty());
         figures.count("named logs compared in restored backups");
         log.positions()
                 .keySet()
@@ -57,13 +56,22 @@ record RestoredLogs(Proglog client, RunFigures figures) {
         try {
             return LogsGrpc.newBlockingStub(client.channel())
                     .withInterceptors(NodeConnections.naming(name))
-                    .withDeadlineAfter(GROUPS.toSeconds(), TimeUnit.SECONDS)
+                    .withDeadlineAfter(Patience.FAILOVER)
                     .listPositions(ListPositionsRequest.getDefaultInstance())
                     .getPositionsList()
                     .stream()
                     .collect(Collectors.toMap(StoredPosition::getName, StoredPosition::getOffset));
         } catch (StatusRuntimeException _) {
             return Map.of();
+        }
+    }
+
+    private boolean isServed(String name) {
+        try {
+            var _ = client.log(name).offsets();
+            return true;
+        } catch (LogUnavailableException _) { // the node is still opening its replicas
+            return false;
         }
     }
 }

@@ -1,6 +1,8 @@
 package proglog.torture;
 
 import java.util.List;
+import proglog.torture.progress.GrantedTime;
+import proglog.torture.progress.Patience;
 import proglog.torture.transactions.Harness;
 
 /// Connects the transactional clients to the run. For many threads.
@@ -12,6 +14,11 @@ record RunHarness(ClientContext context, ViolationLog violations) implements Har
     }
 
     @Override
+    public Patience patience() {
+        return context.patience();
+    }
+
+    @Override
     public boolean isOver() {
         return context.isOver();
     }
@@ -19,8 +26,9 @@ record RunHarness(ClientContext context, ViolationLog violations) implements Har
     // A partition has three replicas, in a cluster of any size. So has the coordinator's.
     @Override
     public List<Period> workingPeriods() {
+        GrantedTime time = patience().time();
         return context.sickness().oneSickAtMost().stream()
-                .map(period -> new Period(period.start(), period.end()))
+                .map(period -> new Period(time.at(period.start()), time.at(period.end())))
                 .toList();
     }
 

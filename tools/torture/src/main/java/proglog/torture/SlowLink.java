@@ -11,15 +11,17 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/// Makes a call take its responses slowly, so that the server has to wait between them, and gives
-/// it a deadline. As on a slow network, the time follows the bytes and not the number of responses.
-/// For blocking calls of one thread only.
+/// Makes a call take its responses slowly, so that the server has to wait between them. As on a
+/// slow network, the time follows the bytes and not the number of responses. For blocking calls of
+/// one thread only.
 ///
 /// @param maxPause the longest pause after [#PIECE_BYTES]
-record SlowLink(Random random, Duration maxPause, Duration timeout) implements ClientInterceptor {
+/// @param received counts the responses
+record SlowLink(Random random, Duration maxPause, AtomicLong received)
+        implements ClientInterceptor {
 
     /// The size of a backup's large responses.
     static final int PIECE_BYTES = 256 * 1024;
@@ -34,8 +36,8 @@ record SlowLink(Random random, Duration maxPause, Duration timeout) implements C
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(
             MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-        CallOptions bounded = options.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        return new SimpleForwardingClientCall<>(next.newCall(method, bounded)) {
+
+        return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
             @Override
             public void start(Listener<A> responses, Metadata headers) {
                 super.start(slowed(responses), headers);
@@ -49,6 +51,7 @@ record SlowLink(Random random, Duration maxPause, Duration timeout) implements C
             public void onMessage(A response) {
                 LockSupport.parkNanos(
                         pause(((MessageLite) response).getSerializedSize()).toNanos());
+                received.incrementAndGet();
                 super.onMessage(response);
             }
         };

@@ -7,7 +7,7 @@ import java.util.Optional;
 ///
 /// @param idlePartitions the partitions of the topic of [IdlePartitions]; 0 leaves it out
 /// @param busyPerCore the processes of [BusyCores] for each core
-/// @param probeLimit the time in which a readiness probe must respond, if the run checks that
+/// @param probeLimit the elapsed time in which a readiness probe must respond, if there is one
 record Strain(int idlePartitions, int busyPerCore, Optional<Duration> probeLimit) {
 
     static final Strain NONE = new Strain(0, 0, Optional.empty());

@@ -2,17 +2,15 @@ package proglog.torture;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import proglog.cli.ProcessControl;
+import proglog.torture.progress.Patience;
 
 /// A node with its address, disk and process. For many threads: two faults may hit it at once.
 final class TortureNode {
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Place place;
     private final NodeDisk disk;
@@ -170,9 +168,10 @@ final class TortureNode {
     }
 
     /// Stops the node with SIGTERM; returns whether it stopped in time.
-    synchronized boolean stop() throws InterruptedException {
-        boolean stopped = process.isEmpty() || process.get().control().stop(TIMEOUT);
-        process = Optional.empty();
+    synchronized boolean stop(Patience patience) throws InterruptedException {
+        process.ifPresent(child -> child.control().terminate());
+        boolean stopped = patience.of(Patience.FAILOVER).await(() -> !isRunning());
+        kill();
         return stopped;
     }
 

@@ -12,13 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import proglog.torture.progress.Patience;
 
 /// The options of `proglog torture` that decide what a run does. For one thread only.
 final class TortureOptions {
 
-    private static final Duration RECOVERY = Duration.ofSeconds(60);
     private static final int RETAIN_MEBIBYTES = 8;
-    private static final long PROBE_SECONDS = 5;
 
     @Option(
             names = "--minutes",
@@ -100,6 +99,14 @@ final class TortureOptions {
     private Optional<Path> former = Optional.empty();
 
     @Option(
+            names = "--baseline",
+            paramLabel = "<dir>",
+            description =
+                    "Afterwards run the same schedule on this built checkout, and fail if its"
+                            + " nodes recover clearly faster. Needs --logs.")
+    private Optional<Path> baseline = Optional.empty();
+
+    @Option(
             names = "--logs",
             paramLabel = "<n>",
             description =
@@ -170,7 +177,7 @@ final class TortureOptions {
             description =
                     "Fail unless each readiness probe of a running node gets a response within this"
                             + " time. Needs --logs. Default: 5 with --idle-partitions or"
-                            + " --busy-cores, else no limit.")
+                            + " --busy-cores, not counting waits for a core; else no limit.")
     private Optional<Long> probeSeconds = Optional.empty();
 
     /// The settings; an invalid option is an `IllegalArgumentException`.
@@ -186,7 +193,7 @@ final class TortureOptions {
                 Optional.ofNullable(faults),
                 Duration.ofMinutes(minutes),
                 pauseMillis.map(Duration::ofMillis).map(timing::withPause).orElse(timing),
-                RECOVERY,
+                Patience.RECOVERY,
                 program(checkout).orElseGet(NodeProgram::current),
                 program(former),
                 new DiskBudget(retain * DiskBudget.MEBIBYTE),
@@ -199,11 +206,16 @@ final class TortureOptions {
                 strain());
     }
 
+    /// The program with whose recoveries the run is compared, if there is one.
+    Optional<NodeProgram> baseline() throws IOException {
+        if (baseline.isPresent() && logs == 0) {
+            throw new IllegalArgumentException("--baseline needs --logs 1 or more");
+        }
+        return program(baseline);
+    }
+
     private Strain strain() {
-        boolean isStrained = logs > 0 && (idlePartitions > 0 || busyPerCore > 0);
-        Optional<Long> seconds =
-                probeSeconds.or(() -> isStrained ? Optional.of(PROBE_SECONDS) : Optional.empty());
-        return new Strain(idlePartitions, busyPerCore, seconds.map(Duration::ofSeconds));
+        return new Strain(idlePartitions, busyPerCore, probeSeconds.map(Duration::ofSeconds));
     }
 
     private RecoveryGoal goal() {

@@ -3,6 +3,7 @@ package proglog.torture;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,6 +44,9 @@ record TortureReport(
         long longestGapMillis,
         List<Violation> violations) {
 
+    /// The figure that says how busy the machine was.
+    private static final String GRANTED = "granted time, % of the elapsed time";
+
     /// The results for one kind of fault. Immutable.
     ///
     /// @param count number of faults
@@ -81,7 +85,7 @@ record TortureReport(
         History history = context.history();
         Unavailability gaps = Unavailability.of(history.appends());
         return new TortureReport(
-                violations.isEmpty() ? "passed" : "FAILED",
+                verdictOf(violations),
                 settings.seed(),
                 settings.engine(),
                 settings.nodes(),
@@ -129,6 +133,7 @@ record TortureReport(
                 "attempts to append",
                 history.appends().stream().mapToLong(Operation.Append::attempts).sum());
         counts.put("records that readers got and compared", context.observed().compared());
+        counts.put(GRANTED, 100 * context.patience().time().now() / history.now());
         counts.putAll(context.figures().all());
         return counts;
     }
@@ -174,5 +179,37 @@ record TortureReport(
 
     boolean passed() {
         return violations.isEmpty();
+    }
+
+    private long grantedPercent() {
+        return operations.getOrDefault(GRANTED, 100L);
+    }
+
+    /// This report, which also fails if its recoveries are clearly slower than those of `other`.
+    TortureReport comparedWith(TortureReport other) {
+        List<Violation> all = new ArrayList<>(violations);
+        all.addAll(
+                new Baseline(other.recoveries(), other.grantedPercent())
+                        .violations(recoveries, grantedPercent()));
+        return new TortureReport(
+                verdictOf(all),
+                seed,
+                engine,
+                nodes,
+                began,
+                seconds,
+                machine,
+                leftOut,
+                faults,
+                recoveries,
+                operations,
+                records,
+                terms,
+                longestGapMillis,
+                all);
+    }
+
+    private static String verdictOf(List<Violation> violations) {
+        return violations.isEmpty() ? "passed" : "FAILED";
     }
 }

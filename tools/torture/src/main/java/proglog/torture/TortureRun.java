@@ -8,18 +8,20 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import proglog.Deadline;
 import proglog.grpc.StatusLine;
 import proglog.loadbalance.Proglog;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
+import proglog.torture.progress.Patience;
+import proglog.torture.progress.RunQueue;
 
 /// A complete run: starts a cluster and clients, runs one episode of faults after the other, and
 /// checks the final logs. For one thread only.
 final class TortureRun {
 
     private static final Duration BETWEEN = Duration.ofSeconds(5);
-    static final Duration START =
-            Duration.ofSeconds(60); // for all processes to start, on a busy machine
 
     private final TortureSettings settings;
     private final FaultSchedule schedule;
@@ -54,7 +56,9 @@ final class TortureRun {
         this.observer = new ClusterObserver(cluster, context, violations);
         this.library = library;
         this.credentials = credentials;
-        LogOperator operator = new LogOperator(cluster, credentials, library, context.history());
+        LogOperator operator =
+                new LogOperator(
+                        cluster, credentials, library, context.history(), context.patience());
         this.recovery =
                 new RecoveryWatch(settings, cluster, observer, context.history(), violations);
         this.named =
@@ -78,13 +82,20 @@ final class TortureRun {
                 MutualTls tls = MutualTls.open(TlsFiles.in(cluster.certificates(), "root"));
                 NodeConnections connections = NodeConnections.open(cluster.all(), tls.client());
                 Proglog library = Proglog.connect(cluster.target(), tls.client());
-                History history = History.open(directory.resolve("history.log"))) {
+                History history = History.open(directory.resolve("history.log"));
+                RunQueue queue = RunQueue.start(history::now)) {
             Sickness sickness = new Sickness(settings.nodes(), history::now);
-            ClientContext context = new ClientContext(connections, history, sickness);
+            ClientContext context =
+                    new ClientContext(
+                            connections,
+                            history,
+                            sickness,
+                            new Patience(queue.time(), settings.recoveryTimeout()));
             TortureRun run =
                     new TortureRun(
                             settings, schedule, cluster, context, library, tls.client(), progress);
             run.perform();
+            run.scanServerLogs();
             return TortureReport.of(
                     settings,
                     capabilities,
@@ -104,7 +115,7 @@ final class TortureRun {
         }
         try (ClientThreads clients =
                 ClientThreads.start(context, library, settings.seed(), settings.timing())) {
-            observer.awaitAllCaughtUp(START);
+            observer.awaitStart();
             boolean isWell = hasRecovered("the start") && torture(clients);
             checkAdvances();
             progress.show("reading every log");
@@ -145,17 +156,16 @@ final class TortureRun {
             named.startAfterUpgrade(clients);
         }
         goesOn = goesOn && injectFaults(clients);
-        Duration patience = settings.partitionBudget().extend(START);
-        if (goesOn
-                && settings.isJRaft()
-                && !ClusterObserver.await(patience, backups::hasRestored)) {
+        if (goesOn && settings.isJRaft() && !backups.awaitBackup()) {
             violations.add("a healthy cluster can be backed up", "no backup in the whole run");
         }
         return goesOn;
     }
 
     private boolean injectFaults(ClientThreads clients) throws IOException, InterruptedException {
-        settings.strain().probeLimit().ifPresent(limit -> watchProbes(clients, limit));
+        if (settings.watchesProbes()) {
+            watchProbes(clients);
+        }
         try (var _ = BusyCores.start(settings.strain().busyPerCore())) {
             boolean goesOn = true;
             if (settings.grows()) {
@@ -170,9 +180,9 @@ final class TortureRun {
         }
     }
 
-    private void watchProbes(ClientThreads clients, Duration limit) {
+    private void watchProbes(ClientThreads clients) {
         for (TortureNode node : cluster.voters()) {
-            clients.add("probe of " + node, () -> probes.run(node, limit));
+            clients.add("probe of " + node, () -> probes.run(node, settings.strain().probeLimit()));
         }
     }
 
@@ -200,7 +210,10 @@ final class TortureRun {
 
     private boolean run(Episode episode) throws IOException, InterruptedException {
         named.rest();
-        observer.awaitAppends(episode.before(), BETWEEN);
+        long enough = context.acknowledged() + episode.before();
+        Deadline rested = Deadline.after(BETWEEN);
+        observer.awaitSupervised(
+                () -> context.acknowledged() >= enough || rested.hasPassed(), List::of);
         progress.show("fault " + episode);
         long start = context.history().now();
         EpisodeRunner runner = new EpisodeRunner(cluster, observer, context, injector);
@@ -234,14 +247,13 @@ final class TortureRun {
 
     /// Whether appends are acknowledged, and every node runs, has all records, and votes.
     private boolean hasRecovered(String after) throws IOException, InterruptedException {
-        if (!observer.awaitAppends(2, settings.recoveryTimeout())) {
+        if (!observer.awaitAppends(2)) {
             violations.add("appends continue after recovery", "not after " + after);
             violations.dumpThreads();
             return false;
         }
         for (TortureNode node : cluster.voters()) {
-            if (!observer.awaitCaughtUp(node, observer.withCopying(settings.recoveryTimeout()))
-                    || !observer.awaitVoter(node, true, settings.recoveryTimeout())) {
+            if (!observer.awaitCaughtUp(node) || !observer.awaitVoter(node, true)) {
                 String state = node.isRunning() ? "is behind or has no vote" : "has ended";
                 violations.add(
                         "every node catches up", "%s %s after %s".formatted(node, state, after));
@@ -266,12 +278,25 @@ final class TortureRun {
         named.checkAdvances();
         List<Sickness.Period> promised = context.sickness().majorityWell();
         for (Advances advances : context.advances()) {
-            advances.violations(promised).forEach(violations::add);
+            advances.violations(promised, context.patience().time()).forEach(violations::add);
             context.figures()
                     .raise(
                             "longest stall of %s while a majority was well, ms"
                                     .formatted(advances.client()),
                             advances.longestStall(promised).toMillis());
         }
+    }
+
+    private void scanServerLogs() throws IOException {
+        var scan =
+                new ServerLogScan(
+                        finishedFaults.stream()
+                                .map(one -> one.fault().kind())
+                                .collect(Collectors.toSet()));
+        for (TortureNode node : cluster.all()) {
+            scan.read(node);
+        }
+        scan.read(cluster.restored());
+        scan.violations().forEach(violations::add);
     }
 }

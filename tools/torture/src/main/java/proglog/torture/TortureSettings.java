@@ -14,7 +14,7 @@ import java.util.Set;
 /// @param faults number of faults after which the run ends, if set
 /// @param time duration of the run otherwise
 /// @param timing duration of faults and load between them
-/// @param recoveryTimeout time for the cluster to recover from a fault
+/// @param recoveryTimeout the granted time for which a recovery may stall
 /// @param program the nodes' program
 /// @param former the program that they run until a rolling upgrade, if there is one
 /// @param budget their retention
@@ -83,9 +83,13 @@ record TortureSettings(
         return engine.equals("jraft");
     }
 
+    /// Whether the run checks that readiness probes respond.
+    boolean watchesProbes() {
+        return logs > 0 && !strain.equals(Strain.NONE);
+    }
+
     PartitionBudget partitionBudget() {
-        return new PartitionBudget(
-                logs + goal.partitions() + strain.idlePartitions(), strain.busyPerCore());
+        return new PartitionBudget(logs + goal.partitions() + strain.idlePartitions());
     }
 
     /// The number of regular nodes when the cluster is largest.

@@ -27,9 +27,9 @@ final class ViolationLog {
         add(violation.promise(), violation.evidence());
     }
 
-    /// Adds that `node` did not do something in time, and makes all nodes print their threads.
+    /// Adds that `node` has stalled, and makes all nodes print their threads.
     void addTimeout(String promise, TortureNode node, Fault fault) throws IOException {
-        add(promise, "%s did not in time, during fault %s".formatted(node.name(), fault));
+        add(promise, "%s has stalled during fault %s".formatted(node.name(), fault));
         dumpThreads();
     }
 

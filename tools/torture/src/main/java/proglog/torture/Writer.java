@@ -13,6 +13,7 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
 import proglog.grpc.RemoteLog;
+import proglog.torture.progress.Wait;
 
 /// A client that appends batches through any node, and retries until a deadline. For one thread
 /// only.
@@ -97,12 +98,12 @@ final class Writer {
     /// The attempts to append one batch.
     private final class Attempts {
 
-        private final Deadline deadline = Deadline.after(TIMEOUT);
+        private final Wait wait = context.patience().of(TIMEOUT).begin();
         private int count;
         private boolean isUnknown;
 
         Operation.Outcome make(Batch batch) throws InterruptedException {
-            while (!deadline.hasPassed()) {
+            while (!wait.hasPassed()) {
                 if (count > 0) {
                     context.pause(RETRY_MILLIS);
                 }

@@ -2,7 +2,7 @@
 ///
 /// Start with [proglog.torture.FaultKind] for the faults, [proglog.torture.Checker] for the
 /// promises, and [proglog.torture.TortureRun] for the whole. Kafka's transactions have a package of
-/// their own.
+/// their own, and so have the waits.
 @NullMarked
 package proglog.torture;
 

@@ -26,7 +26,7 @@ final class FakeClusterTest {
                         Optional.empty(),
                         Duration.ofMillis(1), // no time for a fault
                         Timing.quick(),
-                        Duration.ofSeconds(2), // they never will be alike
+                        Duration.ofSeconds(1), // they never will be alike
                         NodeProgram.of(FakeNode.class.getName()),
                         Optional.empty(),
                         DiskBudget.UNLIMITED,

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.torture.progress.GrantedTime;
 
 /// The promises about progress, exits and disks hold only for nodes and majorities that are well.
 final class HealthChecksTest {
@@ -17,6 +18,7 @@ final class HealthChecksTest {
 
     private final AtomicLong now = new AtomicLong();
     private final Sickness sickness = new Sickness(3, now::get);
+    private final GrantedTime time = new GrantedTime(now::get);
     private final Advances advances = new Advances("consumer 1", Duration.ofSeconds(10));
 
     @Test
@@ -26,7 +28,7 @@ final class HealthChecksTest {
         advances.add(at(16));
         advances.add(at(26));
 
-        assertThat(advances.violations(sickness.majorityWell()))
+        assertThat(advances.violations(sickness.majorityWell(), time))
                 .extracting(Violation::evidence)
                 .containsExactly("consumer 1 stalled from 5 s to 16 s, at most 10 s are allowed");
         assertThat(advances.longestStall(sickness.majorityWell())).hasSeconds(11);
@@ -37,7 +39,7 @@ final class HealthChecksTest {
         advances.add(at(5));
         at(16);
 
-        assertThat(advances.violations(sickness.majorityWell())).hasSize(1);
+        assertThat(advances.violations(sickness.majorityWell(), time)).hasSize(1);
     }
 
     @Test
@@ -50,7 +52,7 @@ final class HealthChecksTest {
         sickness.ends("n1");
         advances.add(at(69));
 
-        assertThat(advances.violations(sickness.majorityWell())).isEmpty();
+        assertThat(advances.violations(sickness.majorityWell(), time)).isEmpty();
         assertThat(advances.longestStall(sickness.majorityWell())).hasSeconds(9);
     }
 

@@ -34,6 +34,7 @@ final class MainTest {
                     --logs 1 --probe-within 0   | --probe-within is 0, must be 1 or more
                     --logs 1 --ready-within 0   | --ready-within is 0, must be 1 or more
                     --checkout none   | none is no checkout that is built
+                    --baseline none   | --baseline needs --logs 1 or more
                     --fautls 3        | Unknown options: '--fautls', '3'
                     """)
     void rejectsInvalidOptions(String options, String reason) {

@@ -16,6 +16,8 @@ import proglog.LogUnavailableException;
 import proglog.grpc.LogReplacedException;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
+import proglog.torture.progress.GrantedTime;
+import proglog.torture.progress.Patience;
 
 /// Each check of the faults of logs and clients notices its violation.
 final class OperatorChecksTest {
@@ -43,14 +45,17 @@ final class OperatorChecksTest {
     void findsAnOldHandleThatGoesOnOrFailsOtherwise() {
         assertThat(replaced(new LogReplacedException("deleted"))).isEmpty();
         assertThat(evidence(replaced(new LogUnavailableException("closed")))).endsWith("closed");
-        assertThat(evidence(OperatorChecks.isReplaced("it", Duration.ZERO, () -> {})))
+        assertThat(
+                        evidence(
+                                OperatorChecks.isReplaced(
+                                        "it", patience(Duration.ZERO).begin(), () -> {})))
                 .isEqualTo("it gets an acknowledgement");
     }
 
     private static Optional<Violation> replaced(RuntimeException failure) {
         return OperatorChecks.isReplaced(
                 "it",
-                Duration.ZERO,
+                patience(Duration.ZERO).begin(),
                 () -> {
                     throw failure;
                 });
@@ -58,11 +63,14 @@ final class OperatorChecksTest {
 
     @Test
     void findsACallThatStallsOrFails() throws InterruptedException {
-        Duration enough = Duration.ofMinutes(1);
+        Patience enough = patience(Duration.ofMinutes(1));
         Callable<?> stalls = () -> new CountDownLatch(1).await(1, TimeUnit.MINUTES);
 
         assertThat(OperatorChecks.inTime("promise", "it", enough, () -> 1)).isEmpty();
-        assertThat(evidence(OperatorChecks.inTime("promise", "it", Duration.ofMillis(1), stalls)))
+        assertThat(
+                        evidence(
+                                OperatorChecks.inTime(
+                                        "promise", "it", patience(Duration.ofMillis(1)), stalls)))
                 .isEqualTo("it takes more than 1 ms");
         assertThat(
                         evidence(
@@ -110,5 +118,9 @@ final class OperatorChecksTest {
 
     private static String evidence(Optional<Violation> violation) {
         return violation.orElseThrow().evidence();
+    }
+
+    private static Patience patience(Duration stall) {
+        return new Patience(new GrantedTime(System::nanoTime), stall);
     }
 }

@@ -9,6 +9,8 @@ import proglog.LogCursor;
 import proglog.LogRecord;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
+import proglog.torture.progress.GrantedTime;
+import proglog.torture.progress.Patience;
 
 /// Logs that retention has cut, and restored ones, are compared with all that readers got.
 final class RangeReadingTest {
@@ -80,7 +82,11 @@ final class RangeReadingTest {
     private RangeReading read(long first, long next, long wanted) throws InterruptedException {
         OffsetRange held = new OffsetRange(first, next);
         return RangeReading.of(
-                "n1", offset -> cursor(held, offset), new OffsetRange(0, wanted), observed);
+                "n1",
+                offset -> cursor(held, offset),
+                new OffsetRange(0, wanted),
+                observed,
+                new Patience(new GrantedTime(System::nanoTime), Patience.RECOVERY));
     }
 
     private static LogCursor cursor(OffsetRange held, long start) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ final class SlowLinkTest {
     @Test
     void theManySmallFilesOfPartitionsTakeNoLongerThanOnePieceWithTheirBytes() {
         Duration longest = Duration.ofMillis(600);
-        SlowLink link = new SlowLink(new Random(1), longest, Duration.ofSeconds(60));
+        SlowLink link = new SlowLink(new Random(1), longest, new AtomicLong());
 
         Duration all =
                 Stream.generate(() -> link.pause(SlowLink.PIECE_BYTES / 1024))

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.common.errors.InterruptException;
-import proglog.Deadline;
+import proglog.torture.progress.Wait;
 
 /// Threads of clients that end together. An unexpected exception fails the run. For many threads.
 final class Crew implements AutoCloseable {
@@ -59,9 +59,12 @@ final class Crew implements AutoCloseable {
                 var _ = thread.join(Duration.ofMillis(100));
             }
         }
-        Deadline deadline = Deadline.after(limit);
+        Wait wait = harness.patience().of(limit).begin();
         for (Thread thread = threads.peek(); thread != null; thread = threads.peek()) {
-            if (!thread.join(Duration.ofNanos(deadline.remainingNanos()))) {
+            while (thread.isAlive() && !wait.hasPassed()) {
+                var _ = thread.join(Topics.POLL);
+            }
+            if (thread.isAlive()) {
                 harness.violated(
                         Promise.PROGRESS.words(),
                         "%s has not ended within %s s, and is at %s"

@@ -2,6 +2,7 @@ package proglog.torture.transactions;
 
 import java.time.Duration;
 import java.util.List;
+import proglog.torture.progress.Patience;
 
 /// What the transactions need from the run around them. For many threads. Times are nanoseconds
 /// since the start of the run.
@@ -22,10 +23,14 @@ public interface Harness {
     /// The current time.
     long now();
 
+    /// The patience for a recovery.
+    Patience patience();
+
     /// Whether the faults are over, so that the clients should finish.
     boolean isOver();
 
-    /// The periods until now in which every partition and the coordinator were able to work.
+    /// The periods until now in which every partition and the coordinator were able to work, in
+    /// granted time.
     List<Period> workingPeriods();
 
     /// Writes a line to the run's history.

@@ -4,5 +4,5 @@ import org.apache.kafka.common.TopicPartition;
 
 /// The end and the last stable offset of a partition. Immutable.
 ///
-/// @param time a moment after the node had told `end`, and before it was asked for `stable`
+/// @param time a granted time after the node had told `end`, and before it was asked for `stable`
 record OffsetSample(TopicPartition partition, long time, long end, long stable) {}

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import proglog.Deadline;
+import proglog.torture.progress.Wait;
 
 /// Samples the end and the last stable offset of partitions. For many threads.
 final class OffsetWatch implements AutoCloseable {
@@ -34,7 +34,7 @@ final class OffsetWatch implements AutoCloseable {
     void run(Crew crew) throws InterruptedException {
         while (!crew.isStopping()) {
             Map<TopicPartition, Long> ends = list(Topics.ALL, IsolationLevel.READ_UNCOMMITTED);
-            long time = recorder.harness().now();
+            long time = recorder.harness().patience().time().now();
             list(Topics.ALL, IsolationLevel.READ_COMMITTED)
                     .forEach((partition, stable) -> {
                         Long end = ends.get(partition);
@@ -47,15 +47,17 @@ final class OffsetWatch implements AutoCloseable {
     }
 
     /// Waits until no transaction is open in `partitions`, and returns their ends.
-    Optional<Map<TopicPartition, Long>> awaitStable(
-            List<TopicPartition> partitions, Deadline deadline) throws InterruptedException {
+    Optional<Map<TopicPartition, Long>> awaitStable(List<TopicPartition> partitions)
+            throws InterruptedException {
+        Wait wait = recorder.harness().patience().begin();
         do {
             Map<TopicPartition, Long> ends = list(partitions, IsolationLevel.READ_UNCOMMITTED);
+            wait.reach(ends.size());
             if (ends.size() == partitions.size()
                     && ends.equals(list(partitions, IsolationLevel.READ_COMMITTED))) {
                 return Optional.of(ends);
             }
-        } while (deadline.pause(PAUSE));
+        } while (wait.pause(PAUSE));
         return Optional.empty();
     }
 

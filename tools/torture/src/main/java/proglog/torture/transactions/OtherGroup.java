@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import proglog.Deadline;
+import proglog.torture.progress.Patience;
+import proglog.torture.progress.Wait;
 
 /// A group of two [OtherMember]s, one of which keeps giving the inputs up and asking for them
 /// again. Each change waits until the group has settled, because a further one would repair a
@@ -55,7 +57,7 @@ record OtherGroup(
     private boolean awaitSettled(List<OtherMember> members) throws InterruptedException {
         Shares watch = new Shares();
         Deadline disturbed = Deadline.after(DISTURBED);
-        Deadline last = Deadline.after(Shares.LIMIT.multipliedBy(2));
+        Wait last = harness.patience().begin();
         while (true) {
             List<Shares.Share> shares = members.stream().map(OtherMember::share).toList();
             boolean areRight = Shares.areRight(shares);
@@ -63,13 +65,14 @@ record OtherGroup(
             if (areRight) {
                 return true;
             }
-            Duration wrong = watch.see(shares, harness.now(), harness.workingPeriods());
+            Duration wrong =
+                    watch.see(shares, harness.patience().time().now(), harness.workingPeriods());
             harness.raise(
-                    "longest rebalance of the group %s while one node at most was sick, ms"
+                    "longest rebalance of the group %s while one node at most was sick, granted ms"
                             .formatted(client.group()),
                     wrong.toMillis());
-            last = harness.isOver() ? last : Deadline.after(Shares.LIMIT.multipliedBy(2));
-            if (wrong.compareTo(Shares.LIMIT) > 0 || last.hasPassed()) {
+            last = harness.isOver() ? last : harness.patience().begin();
+            if (wrong.compareTo(Patience.RECOVERY) > 0 || last.hasPassed()) {
                 harness.violated(
                         Promise.READERS.words(),
                         "after %s s: %s".formatted(wrong.toSeconds(), shares));

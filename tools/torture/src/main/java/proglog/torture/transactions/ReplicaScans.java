@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
-import proglog.Deadline;
+import proglog.torture.progress.Wait;
 
 /// Reads the replicas of one node with `read_committed`, again and again from their beginning. For
 /// one thread at a time.
@@ -50,13 +50,14 @@ final class ReplicaScans {
         }
     }
 
-    /// The partitions of the final `log` of which the node serves too few records until the
-    /// `deadline`.
-    List<TopicPartition> incomplete(List<Seen> log, Deadline deadline) {
+    /// The partitions of the final `log` of which the node serves too few records during `wait`.
+    List<TopicPartition> incomplete(List<Seen> log, Wait wait) {
         List<TopicPartition> incomplete = new ArrayList<>();
         for (TopicPartition partition : Topics.ALL) {
             long count = log.stream().filter(seen -> seen.partition().equals(partition)).count();
-            if (!deadline.poll(PAUSE, () -> scan(partition) >= count)) {
+            if (wait.poll(PAUSE, () -> scan(partition) >= count)) {
+                wait.reach(List.of(node, partition));
+            } else {
                 incomplete.add(partition);
             }
         }

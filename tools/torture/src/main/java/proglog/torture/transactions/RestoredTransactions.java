@@ -1,6 +1,5 @@
 package proglog.torture.transactions;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -10,14 +9,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
-import proglog.Deadline;
 import proglog.torture.transactions.Transaction.Outcome;
 
 /// Checks that a restored backup is of one moment: each transaction is whole with its offsets or
 /// absent, and none is open. For one thread only.
 public final class RestoredTransactions {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int MOST_REPORTED = 3;
 
     private final List<TopicPartition> partitions;
@@ -42,13 +39,13 @@ public final class RestoredTransactions {
         Topics topics = new Topics(settings);
         Optional<Map<TopicPartition, Long>> ends;
         try (OffsetWatch watch = OffsetWatch.connect(topics, recorder)) {
-            ends = watch.awaitStable(partitions, Deadline.after(PATIENCE));
+            ends = watch.awaitStable(partitions);
         }
         if (ends.isEmpty()) {
             return Optional.of("a transaction stays open, or a partition has no leader");
         }
-        Optional<List<Seen>> log = topics.read(ends.get(), Deadline.after(PATIENCE), recorder);
-        var offsets = topics.offsets(groups, Deadline.after(PATIENCE), recorder);
+        Optional<List<Seen>> log = topics.read(ends.get(), recorder);
+        var offsets = topics.offsets(groups, recorder);
         if (log.isEmpty() || offsets.size() < groups.size()) {
             return Optional.of("its committed records or offsets cannot be read");
         }
@@ -74,7 +71,9 @@ public final class RestoredTransactions {
                         .map(seen -> seen.id().transaction())
                         .collect(Collectors.toCollection(HashSet::new));
         var _ =
-                Deadline.after(PATIENCE)
+                recorder.harness()
+                        .patience()
+                        .begin()
                         .poll(
                                 Topics.POLL,
                                 () -> {

@@ -12,10 +12,6 @@ import org.apache.kafka.common.TopicPartition;
 /// word counts, because the coordinator may believe that they know. For one thread only.
 final class Shares {
 
-    /// For a rebalance within one working period. It has several heartbeats, whose responses may be
-    /// late, and waits for the transactions of the members.
-    static final Duration LIMIT = Duration.ofSeconds(60);
-
     private OptionalLong since = OptionalLong.empty();
 
     /// The partitions of the inputs that a member says it has. Immutable.

@@ -7,19 +7,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import proglog.torture.progress.Patience;
 
 /// Finds the times in which an open transaction held a partition's last stable offset back.
 ///
 /// A record that exists belongs to a transaction that has begun, so the last stable offset must
 /// pass that record within the transaction's timeout. Only time within one working period counts,
-/// since a new coordinator may start the timeout again.
+/// since a new coordinator may start the timeout again. All times are granted times.
 final class StableOffsets {
 
     /// The timeout of the run's transactions.
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /// The timeout, and the time for which a partition may stall while one node is sick.
-    static final Duration LIMIT = TIMEOUT.plusSeconds(25);
+    static final Duration LIMIT = TIMEOUT.plus(Patience.FAILOVER);
 
     private StableOffsets() {}
 
@@ -36,7 +37,7 @@ final class StableOffsets {
                 .filter(hold -> hold.within(working).compareTo(LIMIT) > 0)
                 .map(hold ->
                         Promise.NO_HANGING.broken(
-                                "it stayed at %s@%s from %s s to %s s, at most %s s are allowed"
+                                "it stayed at %s@%s from %s s to %s s of granted time, at most %s s are allowed"
                                         .formatted(
                                                 hold.partition(),
                                                 hold.offset(),

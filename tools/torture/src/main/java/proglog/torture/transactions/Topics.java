@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import proglog.Deadline;
+import proglog.torture.progress.Wait;
 
 /// The topics of the transactions, and consumers of their committed records. Immutable.
 ///
@@ -105,16 +105,17 @@ record Topics(Map<String, Object> settings) {
         return new KafkaConsumer<>(own, new StringDeserializer(), new StringDeserializer());
     }
 
-    /// The committed records below `ends`; empty if they cannot be read before the `deadline`.
-    Optional<List<Seen>> read(
-            Map<TopicPartition, Long> ends, Deadline deadline, Recorder recorder) {
+    /// The committed records below `ends`; empty if the reader stalls.
+    Optional<List<Seen>> read(Map<TopicPartition, Long> ends, Recorder recorder) {
+        Wait wait = recorder.harness().patience().begin();
         List<Seen> log = new ArrayList<>();
         try (var consumer = connect(Map.of())) {
             consumer.assign(ends.keySet());
-            while (!deadline.hasPassed()) {
+            while (!wait.hasPassed()) {
                 try {
                     consumer.poll(POLL)
                             .forEach(it -> log.add(Seen.of(it, recorder.harness().now())));
+                    wait.reach(log.size());
                     if (ends.entrySet().stream()
                             .allMatch(end ->
                                     consumer.position(end.getKey(), CALL) >= end.getValue())) {
@@ -128,14 +129,14 @@ record Topics(Map<String, Object> settings) {
         return Optional.empty();
     }
 
-    /// The [#offsets] of those of `groups` that tell them before the `deadline`.
-    Map<String, Map<TopicPartition, Long>> offsets(
-            List<String> groups, Deadline deadline, Recorder recorder) {
+    /// The [#offsets] of those of `groups` that tell them.
+    Map<String, Map<TopicPartition, Long>> offsets(List<String> groups, Recorder recorder) {
+        Wait wait = recorder.harness().patience().begin();
         Map<String, Map<TopicPartition, Long>> offsets = new HashMap<>();
         for (String group : groups) {
             do {
                 offsets(group, recorder).ifPresent(told -> offsets.put(group, told));
-            } while (!offsets.containsKey(group) && !deadline.hasPassed());
+            } while (!offsets.containsKey(group) && !wait.hasPassed());
         }
         return offsets;
     }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import proglog.Deadline;
+import proglog.torture.progress.Wait;
 
 /// The transactional clients of a run, from their start to the check of their history. For one
 /// thread at a time.
@@ -24,9 +24,6 @@ public final class TransactionLoad {
     private static final int SMALL_BYTES = 100; // two records: several batches are in flight
     private static final int MOST_REPORTED = 5; // violations of one promise
     private static final List<String> CODECS = List.of("none", "gzip", "lz4", "zstd");
-
-    // For each step after the faults. It is longer than the session of a member that has crashed.
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Topics topics;
     private final Brokers brokers;
@@ -130,9 +127,9 @@ public final class TransactionLoad {
     }
 
     private void requireWhole(Map<Integer, ReplicaScans> scans, List<Seen> log) {
-        Deadline deadline = Deadline.after(PATIENCE);
+        Wait wait = harness.patience().begin();
         scans.forEach((node, own) -> {
-            List<TopicPartition> incomplete = own.incomplete(log, deadline);
+            List<TopicPartition> incomplete = own.incomplete(log, wait);
             if (!incomplete.isEmpty()) {
                 violated(
                         Promise.PROGRESS,
@@ -196,9 +193,9 @@ public final class TransactionLoad {
             while (!harness.isOver()) {
                 var _ = writeOnce(writer, own);
             }
-            Deadline deadline = Deadline.after(PATIENCE);
+            Wait wait = harness.patience().begin();
             while (!writeOnce(writer, own)) {
-                if (deadline.hasPassed()) {
+                if (wait.hasPassed()) {
                     violated(Promise.PROGRESS, writer.name() + " cannot commit");
                     return;
                 }
@@ -222,14 +219,16 @@ public final class TransactionLoad {
         read(Topics.INPUTS, watch)
                 .orElse(List.of())
                 .forEach(input -> needed.put(input.partition(), input.offset() + 1));
-        Deadline deadline = Deadline.after(PATIENCE);
+        Wait wait = harness.patience().begin();
         for (String group : groups) {
-            var _ = deadline.poll(Topics.POLL, () -> hasReached(group, needed));
+            var _ = wait.poll(Topics.POLL, () -> hasReached(group, needed, wait));
         }
     }
 
-    private boolean hasReached(String group, Map<TopicPartition, Long> needed) {
-        return topics.offsets(group, recorder)
+    private boolean hasReached(String group, Map<TopicPartition, Long> needed, Wait wait) {
+        var committed = topics.offsets(group, recorder);
+        wait.reach(List.of(group, committed));
+        return committed
                 .filter(offsets ->
                         needed.entrySet().stream()
                                 .allMatch(it ->
@@ -239,8 +238,7 @@ public final class TransactionLoad {
 
     private Optional<List<Seen>> read(List<TopicPartition> partitions, OffsetWatch watch)
             throws InterruptedException {
-        return watch.awaitStable(partitions, Deadline.after(StableOffsets.LIMIT.plusSeconds(10)))
-                .flatMap(ends -> topics.read(ends, Deadline.after(PATIENCE), recorder));
+        return watch.awaitStable(partitions).flatMap(ends -> topics.read(ends, recorder));
     }
 
     private Optional<TransactionHistory.End> readEnd(OffsetWatch watch)
@@ -250,7 +248,7 @@ public final class TransactionLoad {
             violated(Promise.PROGRESS, "read_committed does not reach the ends of the topics");
             return Optional.empty();
         }
-        var offsets = topics.offsets(groups, Deadline.after(StableOffsets.LIMIT), recorder);
+        var offsets = topics.offsets(groups, recorder);
         for (String group : groups) {
             if (!offsets.containsKey(group)) {
                 violated(Promise.PROGRESS, "the group %s has no stable offsets".formatted(group));
@@ -262,7 +260,7 @@ public final class TransactionLoad {
 
     private void report(TransactionHistory history) {
         harness.raise(
-                "longest hold of a last stable offset while one node at most was sick, ms",
+                "longest hold of a last stable offset while one node at most was sick, granted ms",
                 StableOffsets.longest(history.samples(), history.working()).toMillis());
         Map<Promise, List<String>> found = new EnumMap<>(Promise.class);
         for (Promise.Broken broken : TransactionChecker.check(history)) {

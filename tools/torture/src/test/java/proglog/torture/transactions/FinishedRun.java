@@ -1,12 +1,20 @@
 package proglog.torture.transactions;
 
+import java.time.Duration;
 import java.util.List;
+import proglog.torture.progress.GrantedTime;
+import proglog.torture.progress.Patience;
 
 /// A run whose faults are over. It keeps only the `evidence` of violations.
 record FinishedRun(List<String> evidence) implements Harness {
     @Override
     public long now() {
         return 0;
+    }
+
+    @Override
+    public Patience patience() {
+        return new Patience(new GrantedTime(System::nanoTime), Duration.ZERO);
     }
 
     @Override

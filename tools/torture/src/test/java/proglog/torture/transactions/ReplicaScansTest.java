@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static proglog.torture.transactions.Promise.NO_ABORTED_READ;
 import static proglog.torture.transactions.Promise.SAME_RECORDS;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import java.util.OptionalLong;
 import java.util.function.ObjLongConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
-import proglog.Deadline;
 import proglog.torture.transactions.Transaction.Outcome;
 
 /// The partition has three transactions of one record each, and the second one is aborted.
@@ -101,9 +99,10 @@ final class ReplicaScansTest {
     @Test
     void namesThePartitionsThatANodeDoesNotServeToTheirEnds() {
         scan(0L);
-        assertThat(scans.incomplete(LOG, Deadline.after(Duration.ZERO))).containsExactly(PARTITION);
+        assertThat(scans.incomplete(LOG, new FinishedRun(List.of()).patience().begin()))
+                .containsExactly(PARTITION);
 
         scan(0L, 2L);
-        assertThat(scans.incomplete(LOG, Deadline.after(Duration.ZERO))).isEmpty();
+        assertThat(scans.incomplete(LOG, new FinishedRun(List.of()).patience().begin())).isEmpty();
     }
 }

@@ -41,7 +41,8 @@ final class StableOffsetsTest {
 
         assertThat(stuck(working(0, 60)))
                 .containsExactly(
-                        "it stayed at inputs-0@3 from 10 s to 50 s, at most 30 s are allowed");
+                        "it stayed at inputs-0@3 from 10 s to 50 s of granted time, at most 30 s"
+                                + " are allowed");
         assertThat(StableOffsets.longest(samples, List.of(working(0, 60)))).hasSeconds(40);
     }
 
