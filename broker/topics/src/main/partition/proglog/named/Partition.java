@@ -56,31 +56,20 @@ public final class Partition implements CommitLog {
     /// Why a leader rejects a batch with a [Stamp].
     public enum Refusal {
         /// The batch before it is not stored.
-        GAP("the producer's batch does not follow its last one"),
+        GAP,
         /// The same producer has appended with a later epoch.
-        OLD_EPOCH("the producer has a later epoch"),
+        OLD_EPOCH,
         /// The producer is unknown, and may still retry an earlier batch; see [FirstBatches].
-        FORGOTTEN("the log does not remember the producer"),
-
+        FORGOTTEN,
         /// The batch is transactional, but its transaction is not open in the partition.
-        NO_TRANSACTION("the producer has no open transaction in the partition"),
-
+        NO_TRANSACTION,
         /// The partition remembers as many aborted transactions as it can.
-        TOO_MANY_ABORTS(
-                "the partition has a million runs of aborted records: trim or compact the topic, or"
-                        + " give it a retention");
+        TOO_MANY_ABORTS;
 
-        private final String text;
+private Rejection rejection() { return proglog.named.Refusal.valueOf(name()).rejection(); }
 
-        Refusal(String text) {
-            this.text = text;
-        }
-
-        private Rejection rejection() {
-            return new Rejection("PRODUCER_" + name(), text);
-        }
-
-        IllegalArgumentException exception() {
+        // A reader's `Sequences` of an earlier release imports this type, and calls this method.
+IllegalArgumentException exception() {
             return rejection().exception();
         }
 

@@ -166,7 +166,7 @@ final class ReplicaState implements LogExtension {
         if (stamp.sequence() != 0
                 && transactions.hasEndedAny(stamp.producer())
                 && sequences.hasNeverHad(stamp.producer())) {
-            throw Partition.Refusal.GAP.exception();
+            throw Refusal.GAP.exception();
         }
     }
 
@@ -177,10 +177,10 @@ final class ReplicaState implements LogExtension {
     // A batch that passes may still come after the end of its transaction, and is then aborted.
     private void requireTransaction(ProducerEpoch producer) {
         if (!markers.admit(producer)) {
-            throw Partition.Refusal.NO_TRANSACTION.exception();
+            throw Refusal.NO_TRANSACTION.exception();
         }
         if (transactions.ranges() >= PartitionTransactions.MAX_RANGES) {
-            throw Partition.Refusal.TOO_MANY_ABORTS.exception();
+            throw Refusal.TOO_MANY_ABORTS.exception();
         }
     }
 

@@ -25,7 +25,6 @@ import proglog.OffsetRange;
 import proglog.Producers;
 import proglog.Task;
 import proglog.named.BatchTable.Row;
-import proglog.named.Partition.Refusal;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Recovery;
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,7 @@ final class SubjectsTest {
     private static final Pattern NOT_CODE =
             Pattern.compile("(?s:\"\"\".*?\"\"\")|\"(?:\\\\.|[^\"\\\\]++)*+\"|'\\\\?.'|//.*");
     private static final Pattern TYPE = Pattern.compile("(?<![.\\w])[A-Z]\\w*");
+    private static final Pattern PACKAGE = Pattern.compile("package ([\\w.]+);");
     private static final Pattern OLD_WORD =
             Pattern.compile(
                     "(?i:named\\s+log|answer)|\\b(?:LogState|LogInfo|Partition)>? logs?\\b"
@@ -105,6 +107,17 @@ final class SubjectsTest {
         assertThat(upwards(List.of(upper, lower))).containsExactly("Loud -> Top");
     }
 
+    @Test
+    void findsAnImportAgainstTheOrder(@TempDir Path upper, @TempDir Path lower) throws IOException {
+        Files.writeString(upper.resolve("Top.java"), "package a.b; class Top {}");
+        Files.writeString(lower.resolve("Nested.java"), "package a.b; import a.b.Top.Inner;");
+        Files.writeString(lower.resolve("Static.java"), "package a.b; import static a.b.Top.MAX;");
+        Files.writeString(lower.resolve("Other.java"), "package a.b; import a.b.v1.Top.Inner;");
+
+        assertThat(upwards(List.of(upper, lower)))
+                .containsExactly("Nested -> Top", "Static -> Top");
+    }
+
     private List<Path> listed(Subjects subjects) throws IOException {
         Path page = root.resolve(subjects.page());
         return MarkdownFile.read(page).links().stream()
@@ -120,7 +133,7 @@ final class SubjectsTest {
         for (Path directory : directories) {
             List<Path> files = sources(directory);
             for (Path file : files) {
-                TYPE.matcher(NOT_CODE.matcher(Files.readString(file)).replaceAll(" "))
+                TYPE.matcher(code(file))
                         .results()
                         .map(MatchResult::group)
                         .filter(above::contains)
@@ -129,6 +142,13 @@ final class SubjectsTest {
             files.forEach(file -> above.add(type(file)));
         }
         return uses;
+    }
+
+    // Without the name of its own package, so that an import counts as any other use does.
+    private static String code(Path file) throws IOException {
+        String code = NOT_CODE.matcher(Files.readString(file)).replaceAll(" ");
+        Matcher own = PACKAGE.matcher(code);
+        return own.find() ? code.replace(own.group(1) + ".", "") : code;
     }
 
     private static String type(Path file) {
