@@ -381,26 +381,6 @@ final class Connection implements FrameReader.Receiver {
             share.close();
             throw failure;
         }
-        int size = frame.readableBytes();
-        share.force(size <= Limits.FREE_BYTES ? 0 : size);
-        Transfer transfer = new Transfer(Transfer.Kind.RESPONSE, client, share, size);
-        CompletableFuture<@Nullable Void> sent = new CompletableFuture<>();
-        written = sent;
-        // In slices, to see its progress, and so that the client decrypts while the node encrypts.
-        while (frame.readableBytes() > Transfer.STRIDE_BYTES) {
-            client.write(
-                    frame.readRetainedSlice(Transfer.STRIDE_BYTES),
-                    () -> transfer.moved(Transfer.STRIDE_BYTES));
-        }
-        client.write(
-                frame,
-                () -> {
-                    share.close();
-                    transfer.end();
-                    sent.complete(null);
-                });
-        if (size > Limits.FREE_BYTES || !channel.isWritable()) {
-            client.execute(transfer::watch);
-        }
+        written = Transfer.send(frame, client, share);
     }
 }

@@ -1,6 +1,8 @@
 package proglog.kafka;
 
+import io.netty.buffer.ByteBuf;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,30 @@ final class Transfer {
         this.client = client;
         this.share = share;
         this.size = size;
+    }
+
+    /// Sends and watches a response, from any thread. Its bytes count against `share` until they
+    /// are written, and the result then completes.
+    static CompletableFuture<?> send(ByteBuf frame, Client client, MemoryPool.Share share) {
+        int size = frame.readableBytes();
+        share.force(size <= Limits.FREE_BYTES ? 0 : size);
+        Transfer transfer = new Transfer(Kind.RESPONSE, client, share, size);
+        CompletableFuture<@Nullable Void> sent = new CompletableFuture<>();
+        // In slices, to see its progress, and so that the client decrypts while the node encrypts.
+        while (frame.readableBytes() > STRIDE_BYTES) {
+            client.write(frame.readRetainedSlice(STRIDE_BYTES), () -> transfer.moved(STRIDE_BYTES));
+        }
+        client.write(
+                frame,
+                () -> {
+                    share.close();
+                    transfer.end();
+                    sent.complete(null);
+                });
+        if (size > Limits.FREE_BYTES || !client.channel().isWritable()) {
+            client.execute(transfer::watch);
+        }
+        return sent;
     }
 
     /// The node waits for the client from now on.

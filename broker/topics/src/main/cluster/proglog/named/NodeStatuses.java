@@ -40,8 +40,6 @@ final class NodeStatuses {
     private final BrokerAddresses addresses = new BrokerAddresses();
     private final Map<String, Integer> formats = new ConcurrentHashMap<>(); // of all
     private final Map<String, String> zones = new ConcurrentHashMap<>(); // of all
-    private final Map<String, ReportView> views = new ConcurrentHashMap<>(); // of all
-    private final Map<String, ReportView> detailedViews = new ConcurrentHashMap<>(); // of all
     private final ReportCalls.Turns polls = new ReportCalls.Turns();
     private final ReportCalls.Turns notices = new ReportCalls.Turns();
     private volatile Listener listener = new Listener() {};
@@ -85,7 +83,7 @@ final class NodeStatuses {
         this.cluster = cluster;
         this.network = network;
         this.patience = patience;
-        this.calls = new ReportCalls(self, network, own);
+        this.calls = new ReportCalls(self, network, own, this::store);
     }
 
     void listen(Listener listener) {
@@ -111,7 +109,7 @@ final class NodeStatuses {
                 node.name(),
                 isNews,
                 () ->
-                        ask(node, patienceWith(node))
+                        calls.ask(node, patienceWith(node))
                                 .thenAccept(response -> {
                                     if (response.report().isEmpty()
                                             && !isOnlyBusy(node, response)
@@ -152,7 +150,7 @@ final class NodeStatuses {
     Map<String, Response> askAll() {
         nodes = cluster.nodes();
         Map<String, CompletableFuture<Response>> pending = new TreeMap<>();
-        nodes.forEach(node -> pending.put(node.name(), askInDetail(node, DETAILED)));
+        nodes.forEach(node -> pending.put(node.name(), calls.askInDetail(node, DETAILED)));
         Map<String, Response> responses = new TreeMap<>();
         pending.forEach((name, response) -> responses.put(name, response.join()));
         return responses;
@@ -165,47 +163,12 @@ final class NodeStatuses {
         responses.forEach((name, response) -> {
             if (response.isLate() && latest.containsKey(name)) {
                 node(name)
-                        .ifPresent(
-                                node -> late.put(name, askInDetail(node, patience.plus(DETAILED))));
+                        .ifPresent(node ->
+                                late.put(name, calls.askInDetail(node, patience.plus(DETAILED))));
             }
         });
         late.forEach((name, response) -> responses.put(name, response.join()));
         return responses;
-    }
-
-    // It also renews the ordinary report.
-    private CompletableFuture<Response> askInDetail(ClusterNode node, Duration timeout) {
-        ReportView view = detailedViews.computeIfAbsent(node.name(), _ -> new ReportView());
-        return ask(node, timeout)
-                .thenCombine(
-                        response(calls.report(node, view.request(true), timeout), view::add),
-                        (_, detailed) -> detailed);
-    }
-
-    private CompletableFuture<Response> ask(ClusterNode node, Duration timeout) {
-        ReportView view = views.computeIfAbsent(node.name(), _ -> new ReportView());
-        long askedNanos = System.nanoTime();
-        return response(
-                calls.report(node, view.request(false), timeout),
-                report -> {
-                    synchronized (view) {
-                        Optional<ReportView.Update> update = view.add(report);
-                        update.ifPresent(whole -> store(node.name(), whole, askedNanos));
-                        return update;
-                    }
-                });
-    }
-
-    private static CompletableFuture<Response> response(
-            CompletableFuture<NodeReport> call,
-            Function<NodeReport, Optional<ReportView.Update>> add) {
-        return call.thenApply(add)
-                .thenApply(update ->
-                        new Response(
-                                update.map(ReportView.Update::report),
-                                update.isPresent() ? Status.OK : Status.UNAVAILABLE))
-                .exceptionally(
-                        failure -> new Response(Optional.empty(), ReportCalls.status(failure)));
     }
 
     // Readers take no lock, so the order matters. Placement needs the format and the zone of a node
@@ -256,9 +219,7 @@ final class NodeStatuses {
 
     /// What each node that this node has ever heard said last about itself.
     Map<String, NodeReport> lastHeard() {
-        Map<String, NodeReport> last = new TreeMap<>();
-        views.forEach((name, view) -> view.last().ifPresent(report -> last.put(name, report)));
-        return last;
+        return calls.lastHeard();
     }
 
     /// The replicas of `partition`, by the last reports.

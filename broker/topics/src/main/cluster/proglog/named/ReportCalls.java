@@ -7,6 +7,8 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -15,17 +17,28 @@ import java.util.function.Supplier;
 import proglog.BackgroundFailures;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerNetwork;
+import proglog.named.NodeStatuses.Response;
 import proglog.named.v1.NodeReport;
 import proglog.named.v1.NodesGrpc;
 import proglog.named.v1.Proposed;
 import proglog.named.v1.ReportNotice;
 import proglog.named.v1.ReportRequest;
 
-/// The calls by which the node `self` gets reports, and announces its own. No call blocks.
-/// Thread-safe.
-///
-/// @param own returns the report of this node
-record ReportCalls(String self, PeerNetwork network, Function<ReportRequest, NodeReport> own) {
+/// The calls by which this node gets reports, and announces its own. It puts each report together
+/// from the changes that a node sends. No call blocks. Thread-safe.
+final class ReportCalls {
+
+    private final String self;
+    private final PeerNetwork network;
+    private final Function<ReportRequest, NodeReport> own;
+    private final Receiver receiver;
+    private final Map<String, ReportView> views = new ConcurrentHashMap<>();
+    private final Map<String, ReportView> detailedViews = new ConcurrentHashMap<>();
+
+    /// Gets the ordinary reports of each node in order.
+    interface Receiver {
+        void store(String node, ReportView.Update update, long askedNanos);
+    }
 
     /// Keeps one call in flight for each node. Thread-safe.
     static final class Turns {
@@ -54,7 +67,58 @@ record ReportCalls(String self, PeerNetwork network, Function<ReportRequest, Nod
         }
     }
 
-    CompletableFuture<NodeReport> report(
+    ReportCalls(
+            String self,
+            PeerNetwork network,
+            Function<ReportRequest, NodeReport> own,
+            Receiver receiver) {
+        this.self = self;
+        this.network = network;
+        this.own = own;
+        this.receiver = receiver;
+    }
+
+    Map<String, NodeReport> lastHeard() {
+        Map<String, NodeReport> last = new TreeMap<>();
+        views.forEach((name, view) -> view.last().ifPresent(report -> last.put(name, report)));
+        return last;
+    }
+
+    /// It also renews the ordinary report.
+    CompletableFuture<Response> askInDetail(ClusterNode node, Duration timeout) {
+        ReportView view = detailedViews.computeIfAbsent(node.name(), _ -> new ReportView());
+        return ask(node, timeout)
+                .thenCombine(
+                        response(report(node, view.request(true), timeout), view::add),
+                        (_, detailed) -> detailed);
+    }
+
+    CompletableFuture<Response> ask(ClusterNode node, Duration timeout) {
+        ReportView view = views.computeIfAbsent(node.name(), _ -> new ReportView());
+        long askedNanos = System.nanoTime();
+        return response(
+                report(node, view.request(false), timeout),
+                report -> {
+                    synchronized (view) {
+                        Optional<ReportView.Update> update = view.add(report);
+                        update.ifPresent(whole -> receiver.store(node.name(), whole, askedNanos));
+                        return update;
+                    }
+                });
+    }
+
+    private static CompletableFuture<Response> response(
+            CompletableFuture<NodeReport> call,
+            Function<NodeReport, Optional<ReportView.Update>> add) {
+        return call.thenApply(add)
+                .thenApply(update ->
+                        new Response(
+                                update.map(ReportView.Update::report),
+                                update.isPresent() ? Status.OK : Status.UNAVAILABLE))
+                .exceptionally(failure -> new Response(Optional.empty(), status(failure)));
+    }
+
+    private CompletableFuture<NodeReport> report(
             ClusterNode node, ReportRequest request, Duration timeout) {
         return node.name().equals(self)
                 ? CompletableFuture.completedFuture(request).thenApply(own)
@@ -62,7 +126,7 @@ record ReportCalls(String self, PeerNetwork network, Function<ReportRequest, Nod
     }
 
     /// The status of a report that has failed. A failure without one arose on this node.
-    static Status status(Throwable failure) {
+    private static Status status(Throwable failure) {
         if (Throwables.getCausalChain(failure).stream()
                 .noneMatch(StatusRuntimeException.class::isInstance)) {
             BackgroundFailures.report("logs-reports", failure);

@@ -19,14 +19,11 @@ import proglog.Batch;
 import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.Consistency;
-import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.LogCursor;
 import proglog.LogRecord;
-import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
-import proglog.consensus.CommandLog;
 import proglog.consensus.Consensus;
 import proglog.consensus.ReplicatedLog;
 import proglog.observability.MeteredLog;
@@ -66,10 +63,12 @@ public final class Partition implements CommitLog {
         /// The partition remembers as many aborted transactions as it can.
         TOO_MANY_ABORTS;
 
-private Rejection rejection() { return proglog.named.Refusal.valueOf(name()).rejection(); }
+        private Rejection rejection() {
+            return proglog.named.Refusal.valueOf(name()).rejection();
+        }
 
         // A reader's `Sequences` of an earlier release imports this type, and calls this method.
-IllegalArgumentException exception() {
+        IllegalArgumentException exception() {
             return rejection().exception();
         }
 
@@ -168,55 +167,12 @@ IllegalArgumentException exception() {
     /// early, where the form of the records changes; the caller then reads again. What `reader`
     /// gets may be in heap buffers that `memory` lends, given their size.
     public void read(OffsetRange offsets, Reader reader, IntFunction<ByteBuffer> memory) {
-        // A cursor joins the compacted part, decompresses, and gets a corrupt entry from a peer.
-        Predicate<LogRecord> isLast = record -> !reader.addEnvelope(record);
-        long compactedEnd = Math.min(compactedEnd(), offsets.next());
-        if (offsets.first() < compactedEnd) {
-            var _ = find(new OffsetRange(offsets.first(), compactedEnd), isLast);
-        } else if (!readEntries(offsets, reader, memory)) {
-            var _ = find(offsets, isLast);
-        }
-    }
-
-    // Returns false if it could not pass on the first entry as that is stored.
-    private boolean readEntries(
-            OffsetRange offsets, Reader reader, IntFunction<ByteBuffer> memory) {
-        CommandLog raft = log.consensus().commands().orElseThrow();
-        long next = offsets.first();
-        try (CommandLog.Entries entries = raft.from(raft.indexOf(next), memory)) {
-            for (boolean wantsMore = true; wantsMore && next < offsets.next(); ) {
-                StoredBatch batch = StoredBatch.next(entries, next);
-                Optional<Bytes> asSent = batch.asSent();
-                if (asSent.isEmpty()) {
-                    wantsMore = batch.forEach(offsets, item -> reader.addEnvelope(item.toRecord()));
-                } else if (reader.understands(asSent.get())) {
-                    wantsMore = reader.addBatch(batch.offsets(), asSent.get());
-                } else {
-                    break;
-                }
-                next = batch.offsets().next();
-            }
-        } catch (CorruptLogException | OffsetOutOfRangeException _) {
-            // The next read begins at that entry.
-        }
-        return next > offsets.first();
+        new PartitionReads(log).read(offsets, compactedEnd(), reader, memory);
     }
 
     /// The first record among the committed `offsets` that is `wanted`. Its value is an envelope.
     public Optional<LogRecord> find(OffsetRange offsets, Predicate<LogRecord> wanted) {
-        try (LogCursor cursor = log.follow(offsets.first())) {
-            for (long offset = offsets.first(); offset < offsets.next(); ) {
-                LogRecord record = cursor.next();
-                offset = record.offset() + 1;
-                if (offset <= offsets.next() && wanted.test(record)) {
-                    return Optional.of(record);
-                }
-            }
-            return Optional.empty();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new LogUnavailableException("interrupted while reading");
-        }
+        return new PartitionReads(log).find(offsets, wanted);
     }
 
     @Override
