@@ -1,5 +1,7 @@
 package proglog.kafka;
 
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,12 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
     private static final byte GROUP = ConfigResource.Type.GROUP.id();
 
     private record Resource(byte type, String name) {}
+
+private record Alteration(Resource resource, Collection<AlterableConfig> operations, boolean resetsOthers) {
+
+void applyTo(Map<String, String> chosen, List<TopicSetting> all) {
+if (resetsOthers) { chosen.clear(); }
+TopicConfig.alter(chosen, operations, all); } }
 
     DescribeConfigsResponseData describe(DescribeConfigsRequestData request, Caller caller) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
@@ -143,102 +151,52 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
     }
 
     /// The older request, after which what it does not name has its default.
-    AlterConfigsResponseData replace(AlterConfigsRequestData request, Caller caller) {
-        AlterConfigsResponseData response = new AlterConfigsResponseData();
-        var repeats =
-                new Repeats<>(
-                        "resource",
-                        request.resources().stream()
-                                .map(one -> new Resource(one.resourceType(), one.resourceName())));
-        TopicBatch batch = topics.admin().batch(request.validateOnly());
-        Items items = new Items();
-        for (var asked : request.resources()) {
-            var settings =
-                    asked.configs().stream()
-                            .map(one ->
-                                    new AlterableConfig()
-                                            .setName(one.name())
-                                            .setValue(one.value())
-                                            .setConfigOperation(OpType.SET.id()))
-                            .toList();
-            var resource = new Resource(asked.resourceType(), asked.resourceName());
-            var result =
-                    new AlterConfigsResponseData.AlterConfigsResourceResponse()
-                            .setResourceType(resource.type())
-                            .setResourceName(resource.name());
-            response.responses().add(result);
-            items.add(
-                    () ->
-                            change(
-                                    resource,
-                                    repeats,
-                                    batch,
-                                    caller,
-                                    settings,
-                                    (chosen, all) -> {
-                                        chosen.clear();
-                                        TopicConfig.alter(chosen, settings, all);
-                                    }),
-                    error ->
-                            result.setErrorCode(error.error().code())
-                                    .setErrorMessage(error.message()));
-        }
-        items.finish();
-        return response;
-    }
+AlterConfigsResponseData replace(AlterConfigsRequestData request, Caller caller) {
+var resources = request.resources().stream().map(ConfigsApi::replacement).toList();
+var response = new AlterConfigsResponseData();
+for (var result : alter(resources, request.validateOnly(), caller)) {
+response.responses().add(new AlterConfigsResponseData.AlterConfigsResourceResponse().setResourceType(result.resourceType()).setResourceName(result.resourceName()).setErrorCode(result.errorCode()).setErrorMessage(result.errorMessage())); }
+return response; }
 
-    IncrementalAlterConfigsResponseData alter(
-            IncrementalAlterConfigsRequestData request, Caller caller) {
-        IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
-        var repeats =
-                new Repeats<>(
-                        "resource",
-                        request.resources().stream()
-                                .map(one -> new Resource(one.resourceType(), one.resourceName())));
-        TopicBatch batch = topics.admin().batch(request.validateOnly());
-        Items items = new Items();
-        for (var asked : request.resources()) {
-            var resource = new Resource(asked.resourceType(), asked.resourceName());
-            var result =
-                    new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
-                            .setResourceType(resource.type())
-                            .setResourceName(resource.name());
-            response.responses().add(result);
-            items.add(
-                    () ->
-                            change(
-                                    resource,
-                                    repeats,
-                                    batch,
-                                    caller,
-                                    asked.configs(),
-                                    (chosen, all) ->
-                                            TopicConfig.alter(chosen, asked.configs(), all)),
-                    error ->
-                            result.setErrorCode(error.error().code())
-                                    .setErrorMessage(error.message()));
-        }
-        items.finish();
-        return response;
-    }
+private static Alteration replacement(AlterConfigsRequestData.AlterConfigsResource one) {
+List<AlterableConfig> operations = new ArrayList<>();
+for (var config : one.configs()) {
+var set = new AlterableConfig().setConfigOperation(OpType.SET.id());
+operations.add(set.setName(config.name()).setValue(config.value())); }
+var resource = new Resource(one.resourceType(), one.resourceName());
+return new Alteration(resource, operations, /* resetsOthers= */ true); }
 
-    private Supplier<?> change(
-            Resource resource,
-            Repeats<Resource> repeats,
-            TopicBatch batch,
-            Caller caller,
-            Collection<AlterableConfig> operations,
-            BiConsumer<Map<String, String>, List<TopicSetting>> change) {
-        repeats.requireOnce(resource);
+IncrementalAlterConfigsResponseData alter(IncrementalAlterConfigsRequestData request, Caller caller) {
+List<Alteration> resources = new ArrayList<>();
+for (var one : request.resources()) {
+var resource = new Resource(one.resourceType(), one.resourceName());
+resources.add(new Alteration(resource, one.configs(), /* resetsOthers= */ false)); }
+return new IncrementalAlterConfigsResponseData().setResponses(alter(resources, request.validateOnly(), caller)); }
+
+private List<AlterConfigsResourceResponse> alter(List<Alteration> all, boolean validateOnly, Caller caller) {
+List<AlterConfigsResourceResponse> results = new ArrayList<>();
+var repeats = new Repeats<>("resource", all.stream().map(Alteration::resource));
+TopicBatch batch = topics.admin().batch(validateOnly);
+Items items = new Items();
+for (Alteration one : all) {
+var result = new AlterConfigsResourceResponse().setResourceType(one.resource().type());
+results.add(result.setResourceName(one.resource().name()));
+items.add(() -> change(one, repeats, batch, caller), error -> result.setErrorCode(error.error().code()).setErrorMessage(error.message())); }
+items.finish();
+return results; }
+
+private Supplier<?> change(Alteration change, Repeats<Resource> repeats, TopicBatch batch, Caller caller) {
+Resource resource = change.resource();
+repeats.requireOnce(resource);
         if (resource.type() == GROUP) {
             caller.requireOnGroup(resource.name(), Operation.OPERATION_ALTER_CONFIGS);
-            return new GroupConfig(topics, resource.name()).change(change, batch);
+            return new GroupConfig(topics, resource.name()).change(change::applyTo, batch);
         }
         if (resource.type() != TOPIC) {
             caller.requireToConfigureCluster();
         }
         if (resource.type() == BROKER) {
-            BrokerConfig.requireNoChange(operations);
+            BrokerConfig.requireNoChange(change.operations());
             return () -> resource;
         }
         if (resource.type() != TOPIC || resource.name().isEmpty()) { // or the defaults of all
@@ -249,6 +207,6 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         caller.requireOnTopic(resource.name(), Operation.OPERATION_ALTER_CONFIGS);
         batch.refresh();
         LogState first = KafkaErrors.partitions(topics, resource.name()).getFirst();
-        return batch.configure(first, chosen -> change.accept(chosen, topics.settings(first)));
+        return batch.configure(first, chosen -> change.applyTo(chosen, topics.settings(first)));
     }
 }

@@ -8,6 +8,8 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.List;
 import javax.crypto.Mac;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 import proglog.named.v1.Credential;
 import proglog.named.v1.UserEntry;
@@ -121,25 +123,17 @@ final class Passwords {
 
     private static Credential hash(Credential salted, String password) {
         int bits = bits(salted.getMechanism());
+        byte[] salt = salted.getSalt().toByteArray();
+        var input = new PBEKeySpec(password.toCharArray(), salt, salted.getIterations(), bits);
         try {
-            Mac keyed = hmac(bits, password.getBytes(UTF_8));
-            keyed.update(salted.getSalt().toByteArray());
-            byte[] round = keyed.doFinal(new byte[] {0, 0, 0, 1});
-            byte[] sum = round.clone();
-            for (int i = 1; i < salted.getIterations(); i++) {
-                round = keyed.doFinal(round);
-                for (int at = 0; at < sum.length; at++) {
-                    sum[at] ^= round[at];
-                }
-            }
-            byte[] clientKey = hmac(bits, sum).doFinal("Client Key".getBytes(UTF_8));
+            var pbkdf2 = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA" + bits);
+            byte[] key = pbkdf2.generateSecret(input).getEncoded();
+            byte[] clientKey = hmac(bits, key).doFinal("Client Key".getBytes(UTF_8));
+            byte[] serverKey = hmac(bits, key).doFinal("Server Key".getBytes(UTF_8));
+            byte[] storedKey = MessageDigest.getInstance("SHA-" + bits).digest(clientKey);
             return salted.toBuilder()
-                    .setStoredKey(
-                            ByteString.copyFrom(
-                                    MessageDigest.getInstance("SHA-" + bits).digest(clientKey)))
-                    .setServerKey(
-                            ByteString.copyFrom(
-                                    hmac(bits, sum).doFinal("Server Key".getBytes(UTF_8))))
+                    .setStoredKey(ByteString.copyFrom(storedKey))
+                    .setServerKey(ByteString.copyFrom(serverKey))
                     .build();
         } catch (GeneralSecurityException failure) {
             throw new IllegalStateException(

@@ -1,5 +1,6 @@
 package proglog.named;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import proglog.OffsetRange;
@@ -9,6 +10,9 @@ import proglog.logs.v1.LogInfo;
 /// What the description of a partition means. The commands, the console and the metrics take its
 /// offsets, its replicas in sync and the lag of its consumers from here.
 public final class PartitionFigures {
+
+    /// Orders the names of partitions by topic and index.
+    public static final Comparator<String> ORDER = PartitionNames.ORDER;
 
     private PartitionFigures() {}
 

@@ -39,55 +39,11 @@ record Placement(
         Function<String, Optional<NodeReport>> reports,
         Function<String, List<String>> differences) {
 
-    /// For the catalogue `all`.
-    Placement(
-            CatalogueState all,
-            List<ClusterNode> nodes,
-            Predicate<String> isUp,
-            ToIntFunction<String> limit,
-            ToIntFunction<String> format,
-            UnaryOperator<String> zone,
-            Predicate<String> isDraining,
-            Function<String, Optional<NodeReport>> reports,
-            Function<String, List<String>> differences) {
-        this(
-                new Draft(all, new DiskRoom(reports)),
-                nodes,
-                isUp,
-                limit,
-                format,
-                zone,
-                isDraining,
-                reports,
-                differences);
-    }
-
-    /// For nodes that agree with each other, and say nothing about their disks.
-    Placement(
-            CatalogueState all,
-            List<ClusterNode> nodes,
-            Predicate<String> isUp,
-            ToIntFunction<String> limit,
-            ToIntFunction<String> format,
-            UnaryOperator<String> zone,
-            Predicate<String> isDraining) {
-        this(
-                all,
-                nodes,
-                isUp,
-                limit,
-                format,
-                zone,
-                isDraining,
-                _ -> Optional.empty(),
-                _ -> List.of());
-    }
-
     /// This placement with the sizes of replicas and disks that the `detailed` reports have.
     Placement by(Descriptions detailed) {
         Predicate<String> hasReported = isUp.and(node -> detailed.report(node).isPresent());
         return new Placement(
-                all(),
+                new Draft(all(), new DiskRoom(detailed::report)),
                 nodes,
                 hasReported,
                 limit,
@@ -107,11 +63,6 @@ record Placement(
     /// The catalogue as it is drafted.
     CatalogueState all() {
         return draft.all();
-    }
-
-    /// Returns the new `partition` with its founders, which are its initial voters.
-    LogState founded(LogState partition) {
-        return new Founding(this).of(partition, 0, 1);
     }
 
     /// `partition` with one more replica, if it has too few and a node is free. A node that has

@@ -107,7 +107,7 @@ record ReplicaContext(
     Placement placement(CatalogueState all) {
         Map<String, List<String>> differences = new ConcurrentHashMap<>();
         return new Placement(
-                all,
+                new Draft(all, new DiskRoom(reports::of)),
                 reports.nodes(),
                 node -> reports.of(node).filter(report -> !report.getIsStopping()).isPresent(),
                 node -> reports.of(node).map(NodeReport::getMaxCopies).orElse(maxReplicas),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,7 @@ final class ExplicitAssignmentTest {
 
     private static Placement placement(CatalogueState all) {
         return new Placement(
-                all,
+                new Draft(all, new DiskRoom(_ -> Optional.empty())),
                 Stream.of("abcdefwxyz".split(""))
                         .map(name -> new ClusterNode(name, name + ":1", name + ":2"))
                         .toList(),
@@ -34,7 +35,9 @@ final class ExplicitAssignmentTest {
                 node -> node.equals("z") ? 0 : 64,
                 _ -> ClusterFormat.OWN,
                 _ -> "",
-                "y"::equals);
+                "y"::equals,
+                _ -> Optional.empty(),
+                _ -> List.of());
     }
 
     private static ExplicitAssignment on(String nodes) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,15 @@ final class ManyPartitionsTest {
 
     private static Placement placement(CatalogueState all) {
         return new Placement(
-                all, NODES, _ -> true, _ -> 4500, _ -> ClusterFormat.OWN, _ -> "", _ -> false);
+                new Draft(all, new DiskRoom(_ -> Optional.empty())),
+                NODES,
+                _ -> true,
+                _ -> 4500,
+                _ -> ClusterFormat.OWN,
+                _ -> "",
+                _ -> false,
+                _ -> Optional.empty(),
+                _ -> List.of());
     }
 
     private static CatalogueState created(CatalogueState all, String topic, int partitions) {

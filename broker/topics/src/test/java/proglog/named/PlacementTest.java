@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,7 +30,7 @@ final class PlacementTest {
 
     private Placement placement(int nodes) {
         return new Placement(
-                all.build(),
+                new Draft(all.build(), new DiskRoom(_ -> Optional.empty())),
                 IntStream.range(0, nodes)
                         .mapToObj(i -> new ClusterNode("n" + i, "h:1" + i, "h:2" + i))
                         .toList(),
@@ -37,14 +38,16 @@ final class PlacementTest {
                 _ -> 64,
                 node -> old.contains(node) ? ClusterFormat.KAFKA_BATCHES : ClusterFormat.SETTINGS,
                 node -> zones.getOrDefault(node, ""),
-                draining::contains);
+                draining::contains,
+                _ -> Optional.empty(),
+                _ -> List.of());
     }
 
     private LogState create(int nodes) {
         int id = all.getLogsCount();
         LogState partition =
-                placement(nodes)
-                        .founded(LogState.newBuilder().setName("log" + id).setId(id).build());
+                new Founding(placement(nodes))
+                        .of(LogState.newBuilder().setName("log" + id).setId(id).build(), 0, 1);
         all.putLogs(partition.getName(), partition);
         return partition;
     }
@@ -62,12 +65,13 @@ final class PlacementTest {
                         .putSettings("cleanup.policy", "compact")
                         .build();
 
-        LogState placed = placement(4).founded(table);
+        LogState placed = new Founding(placement(4)).of(table, 0, 1);
 
         assertThat(nodes(placed)).containsExactly("n1", "n2", "n3");
         assertThatThrownBy(() -> placement(4).moved(placed, "n1", "n0"))
                 .hasMessageContaining("n0 is too old");
-        assertThatThrownBy(() -> placement(3).founded(table)).hasMessageContaining("n0 is too old");
+        assertThatThrownBy(() -> new Founding(placement(3)).of(table, 0, 1))
+                .hasMessageContaining("n0 is too old");
         assertThat(nodes(create(3))).contains("n0");
     }
 

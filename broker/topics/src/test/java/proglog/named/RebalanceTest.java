@@ -85,7 +85,7 @@ final class RebalanceTest {
 
     private Placement placement() {
         return new Placement(
-                all.build(),
+                new Draft(all.build(), new DiskRoom(reports()::report)),
                 nodes.keySet().stream().map(node -> new ClusterNode(node, "h:1", "h:2")).toList(),
                 nodes::containsKey,
                 _ -> 9,

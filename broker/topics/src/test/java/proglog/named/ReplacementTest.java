@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import proglog.consensus.ClusterNode;
 import proglog.named.v1.CatalogueState;
@@ -53,15 +54,17 @@ final class ReplacementTest {
 
     private Placement placement(String... voters) {
         List<String> up = List.of(voters);
+        Function<String, Optional<NodeReport>> reports =
+                node -> Optional.of(node).filter(up::contains).map(this::report);
         return new Placement(
-                all.build(),
+                new Draft(all.build(), new DiskRoom(reports)),
                 up.stream().map(node -> new ClusterNode(node, "h:1", "h:2")).toList(),
                 up::contains,
                 _ -> 64,
                 _ -> ClusterFormat.OWN,
                 node -> node.substring(0, 1),
                 draining::contains,
-                node -> Optional.of(node).filter(up::contains).map(this::report),
+                reports,
                 _ -> List.of());
     }
 

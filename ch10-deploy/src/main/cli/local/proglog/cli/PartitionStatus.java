@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import proglog.named.Topics;
+import proglog.named.PartitionFigures;
 
 /// The partitions of a local cluster, as the metrics of its nodes show them. Immutable.
 ///
@@ -14,11 +14,6 @@ record PartitionStatus(Map<String, NodeMetrics> nodes) {
     // With many partitions, the metrics sum up those that are idle and sound under this name.
     private static final String IDLE = "(idle)";
     private static final int MAX_ROWS = 50;
-    // So `orders:2` comes before `orders:10`.
-    private static final Comparator<String> ORDER =
-            Comparator.comparing(Topics::ofLog)
-                    .thenComparingInt(String::length)
-                    .thenComparing(Comparator.naturalOrder());
 
     /// What the node `name` says about a log that it leads.
     private record Leader(String name, Map<String, Long> values) {
@@ -38,7 +33,6 @@ record PartitionStatus(Map<String, NodeMetrics> nodes) {
                 .filter(log -> !mayBeIdle(log.getKey(), log.getValue()))
                 .map(Map.Entry::getKey)
                 .distinct()
-                .sorted(ORDER)
                 .toList();
     }
 
@@ -79,9 +73,10 @@ record PartitionStatus(Map<String, NodeMetrics> nodes) {
 
     private List<String> worst() {
         return logs().stream()
+                .sorted(PartitionFigures.ORDER)
                 .sorted(Comparator.comparingLong(this::missingReplicas).reversed())
                 .limit(MAX_ROWS)
-                .sorted(ORDER)
+                .sorted(PartitionFigures.ORDER)
                 .toList();
     }
 
