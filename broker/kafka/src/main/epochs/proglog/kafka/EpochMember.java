@@ -97,17 +97,8 @@ final class EpochMember {
                 !hasRepeatedGrant
                         && !revoking.isEmpty()
                         && reported.equals(Optional.of(assigned.keySet()));
-        return assignment(hasRepeatedGrant ? owned() : assigned.keySet());
-    }
-
-    /// The assigned partitions.
-    Assignment assignment() {
-        return assignment(assigned.keySet());
-    }
-
-    private static Assignment assignment(Set<PartitionKey> partitions) {
         Assignment assignment = new Assignment();
-        PartitionKey.byTopic(partitions)
+        PartitionKey.byTopic(hasRepeatedGrant ? owned() : assigned.keySet())
                 .forEach((topic, indexes) ->
                         assignment
                                 .topicPartitions()

@@ -346,13 +346,6 @@ public final class Topics {
         node.registry().use(ClusterFormat.MIXED_GROUPS, "a group with both protocols", deadline);
     }
 
-    /// Lets `change`, which must be idempotent, edit the chosen settings of a consumer group
-    /// atomically. The registry of the [#catalogue] has them.
-    public void configureGroup(
-            String group, Consumer<Map<String, String>> change, boolean onlyChecks) {
-        var _ = admin().batch(onlyChecks).configureGroup(group, change).get();
-    }
-
     /// The consumer groups, if this node is the group coordinator.
     public Optional<GroupStore> ledGroups() {
         return node.catalogue()
