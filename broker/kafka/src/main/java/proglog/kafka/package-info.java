@@ -7,9 +7,9 @@
 /// classes decode the requests and encode the responses ([Wire]).
 ///
 /// ```text
-///   socket ─▶ FrameReader ─▶ Connection ─▶ Apis ─┬▶ ProduceApi, FetchApi, OffsetsApi ─▶ Partition
-///             event loop     a virtual thread    ├▶ MetadataApi, TopicsApi, ConfigsApi ─▶
-///             catalogue └▶ GroupsApi, CommitsApi ─▶ Coordinator
+///   socket ─▶ FrameReader ─▶ Connection ─▶ Apis ─┬▶ ProduceApi, FetchApi ───▶ Partition
+///             event loop     a virtual thread    ├▶ MetadataApi, TopicsApi ─▶ catalogue
+///                                                └▶ GroupsApi, CommitsApi ──▶ Coordinator
 /// ```
 ///
 /// A [Connection] handles its requests in order, and pipelines appends. Memory is reserved in a
