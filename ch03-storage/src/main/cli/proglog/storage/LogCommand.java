@@ -115,11 +115,11 @@ public final class LogCommand {
             }
         }
 
-        private static boolean findsNothing(OffsetRange asked, Verification verification) {
+        private static boolean findsNothing(OffsetRange wanted, Verification verification) {
             OffsetRange there = verification.offsets();
-            return !asked.equals(Verification.ALL)
+            return !wanted.equals(Verification.ALL)
                     && verification.verdict() == Verification.Verdict.WHOLE
-                    && (asked.first() >= there.next() || asked.next() <= there.first());
+                    && (wanted.first() >= there.next() || wanted.next() <= there.first());
         }
 
         private String explain(IOException failure) {

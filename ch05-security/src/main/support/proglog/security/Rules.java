@@ -61,22 +61,23 @@ final class Rules {
                 && !permit(subject, object, action);
     }
 
-    private boolean allows(Question asked) {
-        if (engine.permits(asked.subject.name(), asked.object, asked.action)) {
-            return !namesEveryone || !matchesDenial(PrincipalName.EVERYONE, asked);
+    private boolean allows(Question question) {
+        if (engine.permits(question.subject.name(), question.object, question.action)) {
+            return !namesEveryone || !matchesDenial(PrincipalName.EVERYONE, question);
         }
         return namesEveryone
-                && engine.permits(PrincipalName.EVERYONE, asked.object, asked.action)
-                && !matchesDenial(asked.subject.name(), asked);
+                && engine.permits(PrincipalName.EVERYONE, question.object, question.action)
+                && !matchesDenial(question.subject.name(), question);
     }
 
-    private boolean matchesDenial(Question asked) {
-        return matchesDenial(asked.subject.name(), asked)
-                || (namesEveryone && matchesDenial(PrincipalName.EVERYONE, asked));
+    private boolean matchesDenial(Question question) {
+        return matchesDenial(question.subject.name(), question)
+                || (namesEveryone && matchesDenial(PrincipalName.EVERYONE, question));
     }
 
-    private boolean matchesDenial(String subject, Question asked) {
-        return denials.isPresent() && denials.get().matches(subject, asked.object, asked.action);
+    private boolean matchesDenial(String subject, Question question) {
+        return denials.isPresent()
+                && denials.get().matches(subject, question.object, question.action);
     }
 
     /// The policy's entries that take effect, each tested with an object that matches it.

@@ -47,9 +47,9 @@ final class PeerExchange {
 
     /// Asks several members, and waits at most a second for their responses.
     Set<String> ofAll(Collection<String> addresses) {
-        List<CompletableFuture<List<String>>> asked = addresses.stream().map(this::of).toList();
+        List<CompletableFuture<List<String>>> responses = addresses.stream().map(this::of).toList();
         Set<String> all = new LinkedHashSet<>();
-        asked.forEach(answer -> all.addAll(answer.join()));
+        responses.forEach(answer -> all.addAll(answer.join()));
         return all;
     }
 }

@@ -76,27 +76,27 @@ public final class ConsensusMetrics implements AutoCloseable {
                 name,
                 unit,
                 description,
-                asked -> asked.record(value.applyAsLong(consensus.stats())));
+                measurement -> measurement.record(value.applyAsLong(consensus.stats())));
     }
 
     private void observe(
             String name,
             String unit,
             String description,
-            Consumer<ObservableLongMeasurement> asked) {
+            Consumer<ObservableLongMeasurement> callback) {
         gauges.add(
                 meter.gaugeBuilder("proglog.raft." + name)
                         .ofLongs()
                         .setUnit(unit)
                         .setDescription(description)
-                        .buildWithCallback(asked));
+                        .buildWithCallback(callback));
     }
 
-    private void lag(ObservableLongMeasurement asked) {
+    private void lag(ObservableLongMeasurement measurement) {
         consensus
                 .stats()
                 .lag()
-                .forEach((node, entries) -> asked.record(entries, Attributes.of(NODE, node)));
+                .forEach((node, entries) -> measurement.record(entries, Attributes.of(NODE, node)));
     }
 
     @Override

@@ -33,8 +33,8 @@ final class Attempts {
     ///
     /// Fails as the last attempt did. But once an attempt may have taken effect, it does not fail
     /// with [LogUnavailableException], which would deny that.
-    <T> T make(Deadline asked, Function<Deadline, T> call) {
-        Deadline deadline = asked.atMost(patience);
+    <T> T make(Deadline ofCaller, Function<Deadline, T> call) {
+        Deadline deadline = ofCaller.atMost(patience);
         boolean wasPaused = false;
         Optional<OutcomeUnknownException> mayHaveHappened = Optional.empty();
         for (int tries = 0; true; tries++) {
@@ -59,7 +59,7 @@ final class Attempts {
                     && mayHaveHappened.isEmpty()
                     && -until.remainingNanos() > patience.toNanos() / 3) {
                 wasPaused = true;
-                deadline = asked.atMost(patience);
+                deadline = ofCaller.atMost(patience);
             }
             if (!pause(tries, deadline)) {
                 throw failure;

@@ -18,9 +18,9 @@ final class BackgroundMetrics {
         return meter.counterBuilder("proglog.background.failures")
                 .setUnit("{failure}")
                 .setDescription("Unexpected failures of background tasks")
-                .buildWithCallback(asked ->
+                .buildWithCallback(counter ->
                         BackgroundFailures.counts()
                                 .forEach((task, count) ->
-                                        asked.record(count, Attributes.of(TASK, task))));
+                                        counter.record(count, Attributes.of(TASK, task))));
     }
 }

@@ -27,9 +27,9 @@ final class FileMetrics {
                 .setUnit("{file}")
                 .setDescription(
                         "1 if the newest version of the files is in use, 0 if it was rejected")
-                .buildWithCallback(asked ->
+                .buildWithCallback(gauge ->
                         areNewest.forEach((files, isNewest) ->
-                                asked.record(
+                                gauge.record(
                                         isNewest.getAsBoolean() ? 1 : 0,
                                         Attributes.of(FILES, files))));
     }
@@ -40,11 +40,11 @@ final class FileMetrics {
                 .ofLongs()
                 .setUnit("s")
                 .setDescription("When the certificate in use expires, in seconds since 1970")
-                .buildWithCallback(asked ->
+                .buildWithCallback(gauge ->
                         certificates.forEach((files, tls) ->
                                 tls.expiry()
                                         .ifPresent(end ->
-                                                asked.record(
+                                                gauge.record(
                                                         end.getEpochSecond(),
                                                         Attributes.of(FILES, files)))));
     }

@@ -66,11 +66,11 @@ record AclsApi(StoredAccess stored) {
         List<RuleEntry> rules = new ArrayList<>();
         List<ApiError> checks = new ArrayList<>();
         boolean lacksDenial = false;
-        for (var asked : request.creations()) {
-            checks.add(KafkaErrors.ofTopic(() -> rules.add(Bindings.rule(asked))));
+        for (var creation : request.creations()) {
+            checks.add(KafkaErrors.ofTopic(() -> rules.add(Bindings.rule(creation))));
             lacksDenial |=
                     checks.getLast().isFailure()
-                            && asked.permissionType() != AclPermissionType.ALLOW.code();
+                            && creation.permissionType() != AclPermissionType.ALLOW.code();
         }
         ApiError storing =
                 lacksDenial ? WITH_INVALID_DENIAL : KafkaErrors.ofTopic(() -> add(rules, caller));

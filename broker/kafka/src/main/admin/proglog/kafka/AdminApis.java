@@ -53,28 +53,28 @@ record AdminApis(
         return switch (body.data()) {
             case DescribeAclsRequestData _ ->
                     acls.describe(((DescribeAclsRequest) body).filter(), caller);
-            case CreateAclsRequestData asked -> acls.create(asked, caller);
+            case CreateAclsRequestData request -> acls.create(request, caller);
             case DeleteAclsRequestData _ ->
                     acls.delete(((DeleteAclsRequest) body).filters(), caller);
-            case DescribeUserScramCredentialsRequestData asked -> users.describe(asked, caller);
-            case AlterUserScramCredentialsRequestData asked -> users.alter(asked, caller);
+            case DescribeUserScramCredentialsRequestData request -> users.describe(request, caller);
+            case AlterUserScramCredentialsRequestData request -> users.alter(request, caller);
             case DescribeClientQuotasRequestData _ -> noQuotas(caller);
             case AlterClientQuotasRequestData _ -> {
                 caller.requireToConfigureCluster();
                 throw Errors.INVALID_REQUEST.exception("Proglog has no quotas");
             }
-            case DescribeClusterRequestData asked -> cluster.describe(asked, caller, arrival);
-            case DescribeLogDirsRequestData asked -> cluster.logDirs(asked, caller);
-            case DescribeQuorumRequestData asked ->
-                    cluster.quorum(asked, body.version(), caller, arrival);
-            case DescribeProducersRequestData asked -> producers.describe(asked, caller);
-            case ElectLeadersRequestData asked -> replicas.elect(asked, caller);
-            case ListPartitionReassignmentsRequestData asked ->
-                    replicas.reassignments(asked, caller);
-            case AlterPartitionReassignmentsRequestData asked ->
-                    new ReassignmentsApi(replicas.topics()).alter(asked, caller);
-            case AlterReplicaLogDirsRequestData asked ->
-                    new ReassignmentsApi(replicas.topics()).alterDirectories(asked, caller);
+            case DescribeClusterRequestData request -> cluster.describe(request, caller, arrival);
+            case DescribeLogDirsRequestData request -> cluster.logDirs(request, caller);
+            case DescribeQuorumRequestData request ->
+                    cluster.quorum(request, body.version(), caller, arrival);
+            case DescribeProducersRequestData request -> producers.describe(request, caller);
+            case ElectLeadersRequestData request -> replicas.elect(request, caller);
+            case ListPartitionReassignmentsRequestData request ->
+                    replicas.reassignments(request, caller);
+            case AlterPartitionReassignmentsRequestData request ->
+                    new ReassignmentsApi(replicas.topics()).alter(request, caller);
+            case AlterReplicaLogDirsRequestData request ->
+                    new ReassignmentsApi(replicas.topics()).alterDirectories(request, caller);
             default -> throw Errors.UNSUPPORTED_VERSION.exception();
         };
     }

@@ -1,6 +1,5 @@
 package proglog.kafka;
 
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -8,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -22,6 +20,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
@@ -45,11 +44,16 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
 
     private record Resource(byte type, String name) {}
 
-private record Alteration(Resource resource, Collection<AlterableConfig> operations, boolean resetsOthers) {
+    private record Alteration(
+            Resource resource, Collection<AlterableConfig> operations, boolean resetsOthers) {
 
-void applyTo(Map<String, String> chosen, List<TopicSetting> all) {
-if (resetsOthers) { chosen.clear(); }
-TopicConfig.alter(chosen, operations, all); } }
+        void applyTo(Map<String, String> chosen, List<TopicSetting> all) {
+            if (resetsOthers) {
+                chosen.clear();
+            }
+            TopicConfig.alter(chosen, operations, all);
+        }
+    }
 
     DescribeConfigsResponseData describe(DescribeConfigsRequestData request, Caller caller) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
@@ -59,14 +63,14 @@ TopicConfig.alter(chosen, operations, all); } }
                     once.run();
                     var _ = Deadline.never().await(once);
                 };
-        for (DescribeConfigsResource asked : request.resources().stream().distinct().toList()) {
+        for (DescribeConfigsResource resource : request.resources().stream().distinct().toList()) {
             DescribeConfigsResult result =
                     new DescribeConfigsResult()
-                            .setResourceType(asked.resourceType())
-                            .setResourceName(asked.resourceName());
+                            .setResourceType(resource.resourceType())
+                            .setResourceName(resource.resourceName());
             ApiError error =
                     KafkaErrors.ofTopic(() ->
-                            describe(asked, request.includeSynonyms(), caller, refresh, result));
+                            describe(resource, request.includeSynonyms(), caller, refresh, result));
             if (!request.includeDocumentation()) {
                 result.configs().forEach(one -> one.setDocumentation(null));
             }
@@ -79,36 +83,36 @@ TopicConfig.alter(chosen, operations, all); } }
     }
 
     private void describe(
-            DescribeConfigsResource asked,
+            DescribeConfigsResource resource,
             boolean withSynonyms,
             Caller caller,
             Runnable refresh,
             DescribeConfigsResult result) {
-        List<String> wanted = Objects.requireNonNullElse(asked.configurationKeys(), List.of());
-        if (asked.resourceType() == GROUP) {
-            caller.requireOnGroup(asked.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
-            GroupConfig group = new GroupConfig(topics, asked.resourceName());
+        List<String> wanted = Objects.requireNonNullElse(resource.configurationKeys(), List.of());
+        if (resource.resourceType() == GROUP) {
+            caller.requireOnGroup(resource.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
+            GroupConfig group = new GroupConfig(topics, resource.resourceName());
             refresh.run();
             group.describe(withSynonyms).stream()
                     .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
                     .forEach(result.configs()::add);
-        } else if (asked.resourceType() != TOPIC) {
+        } else if (resource.resourceType() != TOPIC) {
             caller.requireToSeeClusterSettings();
         }
         // Without a name, it asks for what has been changed on all brokers.
-        if (asked.resourceType() == BROKER && !asked.resourceName().isEmpty()) {
+        if (resource.resourceType() == BROKER && !resource.resourceName().isEmpty()) {
             new BrokerConfig(topics, autoCreated, listeners)
-                    .describe(asked.resourceName(), withSynonyms).stream()
+                    .describe(resource.resourceName(), withSynonyms).stream()
                             .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
                             .forEach(result.configs()::add);
         }
-        if (asked.resourceType() != TOPIC) {
+        if (resource.resourceType() != TOPIC) {
             return;
         }
-        caller.requireOnTopic(asked.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
-        TopicsApi.requireName(asked.resourceName());
+        caller.requireOnTopic(resource.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
+        TopicsApi.requireName(resource.resourceName());
         refresh.run();
-        topics.settings(KafkaErrors.partitions(topics, asked.resourceName()).getFirst()).stream()
+        topics.settings(KafkaErrors.partitions(topics, resource.resourceName()).getFirst()).stream()
                 .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
                 .forEach(one ->
                         result.configs()
@@ -120,15 +124,15 @@ TopicConfig.alter(chosen, operations, all); } }
     /// Lists the topics, the brokers, and the groups that have settings.
     ListConfigResourcesResponseData list(ListConfigResourcesRequest request, Caller caller) {
         caller.requireToSeeClusterSettings();
-        List<Byte> asked = request.data().resourceTypes();
-        if (!request.supportedResourceTypes().containsAll(asked)) {
+        List<Byte> types = request.data().resourceTypes();
+        if (!request.supportedResourceTypes().containsAll(types)) {
             throw Errors.UNSUPPORTED_VERSION.exception("a type of resource is unknown");
         }
         // The request has no error that a client would retry, so a node responds with what it
         // knows.
         var _ = KafkaErrors.ofTopic(() -> KafkaErrors.requireCurrent(topics));
         var response = new ListConfigResourcesResponseData();
-        for (byte type : asked.isEmpty() ? request.supportedResourceTypes() : Set.copyOf(asked)) {
+        for (byte type : types.isEmpty() ? request.supportedResourceTypes() : Set.copyOf(types)) {
             names(type)
                     .sorted()
                     .map(name ->
@@ -151,43 +155,65 @@ TopicConfig.alter(chosen, operations, all); } }
     }
 
     /// The older request, after which what it does not name has its default.
-AlterConfigsResponseData replace(AlterConfigsRequestData request, Caller caller) {
-var resources = request.resources().stream().map(ConfigsApi::replacement).toList();
-var response = new AlterConfigsResponseData();
-for (var result : alter(resources, request.validateOnly(), caller)) {
-response.responses().add(new AlterConfigsResponseData.AlterConfigsResourceResponse().setResourceType(result.resourceType()).setResourceName(result.resourceName()).setErrorCode(result.errorCode()).setErrorMessage(result.errorMessage())); }
-return response; }
+    AlterConfigsResponseData replace(AlterConfigsRequestData request, Caller caller) {
+        var resources = request.resources().stream().map(ConfigsApi::replacement).toList();
+        var response = new AlterConfigsResponseData();
+        for (var result : alter(resources, request.validateOnly(), caller)) {
+            response.responses()
+                    .add(
+                            new AlterConfigsResponseData.AlterConfigsResourceResponse()
+                                    .setResourceType(result.resourceType())
+                                    .setResourceName(result.resourceName())
+                                    .setErrorCode(result.errorCode())
+                                    .setErrorMessage(result.errorMessage()));
+        }
+        return response;
+    }
 
-private static Alteration replacement(AlterConfigsRequestData.AlterConfigsResource one) {
-List<AlterableConfig> operations = new ArrayList<>();
-for (var config : one.configs()) {
-var set = new AlterableConfig().setConfigOperation(OpType.SET.id());
-operations.add(set.setName(config.name()).setValue(config.value())); }
-var resource = new Resource(one.resourceType(), one.resourceName());
-return new Alteration(resource, operations, /* resetsOthers= */ true); }
+    private static Alteration replacement(AlterConfigsRequestData.AlterConfigsResource one) {
+        List<AlterableConfig> operations = new ArrayList<>();
+        for (var config : one.configs()) {
+            var set = new AlterableConfig().setConfigOperation(OpType.SET.id());
+            operations.add(set.setName(config.name()).setValue(config.value()));
+        }
+        var resource = new Resource(one.resourceType(), one.resourceName());
+        return new Alteration(resource, operations, /* resetsOthers= */ true);
+    }
 
-IncrementalAlterConfigsResponseData alter(IncrementalAlterConfigsRequestData request, Caller caller) {
-List<Alteration> resources = new ArrayList<>();
-for (var one : request.resources()) {
-var resource = new Resource(one.resourceType(), one.resourceName());
-resources.add(new Alteration(resource, one.configs(), /* resetsOthers= */ false)); }
-return new IncrementalAlterConfigsResponseData().setResponses(alter(resources, request.validateOnly(), caller)); }
+    IncrementalAlterConfigsResponseData alter(
+            IncrementalAlterConfigsRequestData request, Caller caller) {
+        List<Alteration> resources = new ArrayList<>();
+        for (var one : request.resources()) {
+            var resource = new Resource(one.resourceType(), one.resourceName());
+            resources.add(new Alteration(resource, one.configs(), /* resetsOthers= */ false));
+        }
+        return new IncrementalAlterConfigsResponseData()
+                .setResponses(alter(resources, request.validateOnly(), caller));
+    }
 
-private List<AlterConfigsResourceResponse> alter(List<Alteration> all, boolean validateOnly, Caller caller) {
-List<AlterConfigsResourceResponse> results = new ArrayList<>();
-var repeats = new Repeats<>("resource", all.stream().map(Alteration::resource));
-TopicBatch batch = topics.admin().batch(validateOnly);
-Items items = new Items();
-for (Alteration one : all) {
-var result = new AlterConfigsResourceResponse().setResourceType(one.resource().type());
-results.add(result.setResourceName(one.resource().name()));
-items.add(() -> change(one, repeats, batch, caller), error -> result.setErrorCode(error.error().code()).setErrorMessage(error.message())); }
-items.finish();
-return results; }
+    private List<AlterConfigsResourceResponse> alter(
+            List<Alteration> all, boolean validateOnly, Caller caller) {
+        List<AlterConfigsResourceResponse> results = new ArrayList<>();
+        var repeats = new Repeats<>("resource", all.stream().map(Alteration::resource));
+        TopicBatch batch = topics.admin().batch(validateOnly);
+        Items items = new Items();
+        for (Alteration one : all) {
+            var result = new AlterConfigsResourceResponse().setResourceType(one.resource().type());
+            results.add(result.setResourceName(one.resource().name()));
+            items.add(
+                    () -> change(one, repeats, batch, caller),
+                    error ->
+                            result.setErrorCode(error.error().code())
+                                    .setErrorMessage(error.message()));
+        }
+        items.finish();
+        return results;
+    }
 
-private Supplier<?> change(Alteration change, Repeats<Resource> repeats, TopicBatch batch, Caller caller) {
-Resource resource = change.resource();
-repeats.requireOnce(resource);
+    private Supplier<?> change(
+            Alteration change, Repeats<Resource> repeats, TopicBatch batch, Caller caller) {
+        Resource resource = change.resource();
+        repeats.requireOnce(resource);
         if (resource.type() == GROUP) {
             caller.requireOnGroup(resource.name(), Operation.OPERATION_ALTER_CONFIGS);
             return new GroupConfig(topics, resource.name()).change(change::applyTo, batch);

@@ -26,17 +26,17 @@ record DeleteRecordsApi(Topics topics) {
         for (var topic : request.topics()) {
             var ofTopic = new DeleteRecordsTopicResult().setName(topic.name());
             response.topics().add(ofTopic);
-            for (var asked : topic.partitions()) {
+            for (var wanted : topic.partitions()) {
                 var result =
                         new DeleteRecordsPartitionResult()
-                                .setPartitionIndex(asked.partitionIndex())
+                                .setPartitionIndex(wanted.partitionIndex())
                                 .setLowWatermark(-1);
                 parts.add(
                         () -> {
                             caller.requireOnTopic(topic.name(), Operation.OPERATION_DELETE);
                             Partition partition =
-                                    KafkaErrors.led(topics, topic.name(), asked.partitionIndex());
-                            result.setLowWatermark(trim(partition, asked.offset(), deadline));
+                                    KafkaErrors.led(topics, topic.name(), wanted.partitionIndex());
+                            result.setLowWatermark(trim(partition, wanted.offset(), deadline));
                         },
                         error -> result.setErrorCode(error.error().code()));
                 ofTopic.partitions().add(result);

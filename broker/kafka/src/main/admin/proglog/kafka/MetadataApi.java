@@ -54,7 +54,7 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
             throw new LogUnavailableException(
                     "this node cannot list the topics, because it is partitioned or lagging");
         }
-        List<MetadataRequestTopic> asked =
+        List<MetadataRequestTopic> wanted =
                 request.isAllTopics()
                         ? topics.all().keySet().stream()
                                 .filter(caller::sees)
@@ -65,8 +65,8 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                                 .distinct()
                                 .toList();
         boolean mayCreate = isCurrent && request.allowAutoTopicCreation() && !request.isAllTopics();
-        Map<Uuid, String> names = namesById(asked);
-        awaitFirstLeaders(asked.stream().map(topic -> name(topic, names)).toList(), caller);
+        Map<Uuid, String> names = namesById(wanted);
+        awaitFirstLeaders(wanted.stream().map(topic -> name(topic, names)).toList(), caller);
         Brokers brokers = Brokers.of(topics, arrival);
         MetadataResponseData response =
                 new MetadataResponseData()
@@ -89,7 +89,7 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                                     .setPort(address.port()));
         }
         List<MetadataResponseTopic> missing = new ArrayList<>();
-        for (MetadataRequestTopic topic : asked) {
+        for (MetadataRequestTopic topic : wanted) {
             MetadataResponseTopic described =
                     describe(topic, name(topic, names), brokers, isCurrent, isUsable, caller);
             // As in Kafka, the response that creates a topic tells the client to ask again.
@@ -121,10 +121,10 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
 
     // In Kafka a partition has a leader from its creation on. Some clients reject a whole response
     // for one partition without, even if that is of a topic which another client is creating.
-    private void awaitFirstLeaders(List<String> asked, Caller caller) {
+    private void awaitFirstLeaders(List<String> wanted, Caller caller) {
         long now = System.currentTimeMillis();
         List<LogState> young =
-                asked.stream()
+                wanted.stream()
                         .flatMap(topic ->
                                 topics.partitions(topic).stream()
                                         .filter(partition ->
@@ -143,24 +143,24 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
     }
 
     // Without what does not count, so that no topic is described many times.
-    private static MetadataRequestTopic plain(MetadataRequestTopic asked) {
-        return asked.topicId().equals(Uuid.ZERO_UUID)
-                ? new MetadataRequestTopic().setName(asked.name())
-                : new MetadataRequestTopic().setTopicId(asked.topicId());
+    private static MetadataRequestTopic plain(MetadataRequestTopic topic) {
+        return topic.topicId().equals(Uuid.ZERO_UUID)
+                ? new MetadataRequestTopic().setName(topic.name())
+                : new MetadataRequestTopic().setTopicId(topic.topicId());
     }
 
-    private Map<Uuid, String> namesById(List<MetadataRequestTopic> asked) {
+    private Map<Uuid, String> namesById(List<MetadataRequestTopic> wanted) {
         Map<Uuid, String> names = new HashMap<>();
-        if (asked.stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO_UUID))) {
+        if (wanted.stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO_UUID))) {
             topics.all().forEach((name, partitions) -> names.put(TopicIds.of(partitions), name));
         }
         return names;
     }
 
-    private static String name(MetadataRequestTopic asked, Map<Uuid, String> names) {
-        return asked.topicId().equals(Uuid.ZERO_UUID)
-                ? Objects.requireNonNullElse(asked.name(), "")
-                : names.getOrDefault(asked.topicId(), "");
+    private static String name(MetadataRequestTopic topic, Map<Uuid, String> names) {
+        return topic.topicId().equals(Uuid.ZERO_UUID)
+                ? Objects.requireNonNullElse(topic.name(), "")
+                : names.getOrDefault(topic.topicId(), "");
     }
 
     private static void reportNotCreated(String topic) {
@@ -221,17 +221,17 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
 
     // Only a current catalogue can say that there is no such topic.
     private MetadataResponseTopic describe(
-            MetadataRequestTopic asked,
+            MetadataRequestTopic wanted,
             String name,
             Brokers brokers,
             boolean isCurrent,
             boolean isUsable,
             Caller caller) {
-        boolean isById = !asked.topicId().equals(Uuid.ZERO_UUID);
+        boolean isById = !wanted.topicId().equals(Uuid.ZERO_UUID);
         MetadataResponseTopic topic =
                 new MetadataResponseTopic()
                         .setName(isById ? null : name)
-                        .setTopicId(asked.topicId());
+                        .setTopicId(wanted.topicId());
         ApiError error =
                 KafkaErrors.ofTopic(() -> {
                     if (isById && !isCurrent && name.isEmpty()) {

@@ -49,12 +49,12 @@ record ReassignmentsApi(Topics topics) {
         for (var topic : request.topics()) {
             var ofTopic = new ReassignableTopicResponse().setName(topic.name());
             response.responses().add(ofTopic);
-            for (ReassignablePartition asked : topic.partitions()) {
-                int index = asked.partitionIndex();
+            for (ReassignablePartition wanted : topic.partitions()) {
+                int index = wanted.partitionIndex();
                 var result = new ReassignablePartitionResponse().setPartitionIndex(index);
                 ofTopic.partitions().add(result);
                 items.add(
-                        () -> alter(managed(topic.name(), index, caller), asked, mayResize, batch),
+                        () -> alter(managed(topic.name(), index, caller), wanted, mayResize, batch),
                         error ->
                                 result.setErrorCode(error.error().code())
                                         .setErrorMessage(error.message()));
@@ -71,11 +71,12 @@ record ReassignmentsApi(Topics topics) {
     }
 
     private Supplier<?> alter(
-            LogState partition, ReassignablePartition asked, boolean mayResize, TopicBatch batch) {
-        if (asked.replicas() == null) {
+            LogState partition, ReassignablePartition wanted, boolean mayResize, TopicBatch batch) {
+        if (wanted.replicas() == null) {
             return batch.cancelReassignment(partition);
         }
-        List<String> nodes = new BrokerLists(Brokers.of(topics)).nodes(asked.replicas(), partition);
+        List<String> nodes =
+                new BrokerLists(Brokers.of(topics)).nodes(wanted.replicas(), partition);
         long present =
                 partition.getCopiesList().stream().filter(one -> !one.getIsLeaving()).count();
         if (!mayResize && nodes.size() != present) {

@@ -148,11 +148,11 @@ record ReplicasApi(Topics topics) {
         var selected =
                 PartitionSelection.of(
                         request.topics(), one -> one.name(), one -> one.partitionIndexes());
-        Map<String, Set<Integer>> asked = selected.resolve(topics, caller);
-        if (asked.isEmpty() || !asked.keySet().stream().allMatch(caller::sees)) {
+        Map<String, Set<Integer>> wanted = selected.resolve(topics, caller);
+        if (wanted.isEmpty() || !wanted.keySet().stream().allMatch(caller::sees)) {
             caller.requireToInspect();
         }
-        for (var topic : asked.entrySet()) {
+        for (var topic : wanted.entrySet()) {
             if (!caller.listsEverything()) {
                 caller.requireToSee(topic.getKey());
             }

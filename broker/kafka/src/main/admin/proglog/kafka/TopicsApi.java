@@ -132,15 +132,15 @@ record TopicsApi(Topics topics, int usualPartitions) {
     }
 
     private List<List<String>> assigned(CreatePartitionsTopic topic, int added) {
-        List<CreatePartitionsAssignment> asked =
+        List<CreatePartitionsAssignment> wanted =
                 Objects.requireNonNullElse(topic.assignments(), List.of());
-        if (!asked.isEmpty() && asked.size() != added) {
+        if (!wanted.isEmpty() && wanted.size() != added) {
             throw Errors.INVALID_REPLICA_ASSIGNMENT.exception(
                     "the topic gets %s more partitions, but the assignment names %s"
-                            .formatted(added, asked.size()));
+                            .formatted(added, wanted.size()));
         }
         BrokerLists lists = new BrokerLists(Brokers.of(topics));
-        return asked.stream().map(one -> lists.nodes(one.brokerIds())).toList();
+        return wanted.stream().map(one -> lists.nodes(one.brokerIds())).toList();
     }
 
     private static void requireGrowth(int from, int to) {
@@ -190,13 +190,13 @@ record TopicsApi(Topics topics, int usualPartitions) {
     DeleteTopicsResponseData delete(DeleteTopicsRequestData request, Caller caller) {
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();
         // Versions before 6 have only the names.
-        List<DeleteTopicState> asked = new ArrayList<>(request.topics());
-        request.topicNames().forEach(name -> asked.add(new DeleteTopicState().setName(name)));
-        var repeats = new Repeats<>("topic", asked.stream());
+        List<DeleteTopicState> wanted = new ArrayList<>(request.topics());
+        request.topicNames().forEach(name -> wanted.add(new DeleteTopicState().setName(name)));
+        var repeats = new Repeats<>("topic", wanted.stream());
         TopicBatch batch = topics.admin().batch(false);
         Items items = new Items();
         Map<Uuid, List<LogState>> byId = new HashMap<>(); // filled for the first id
-        for (DeleteTopicState topic : new LinkedHashSet<>(asked)) {
+        for (DeleteTopicState topic : new LinkedHashSet<>(wanted)) {
             var result =
                     new DeletableTopicResult().setName(topic.name()).setTopicId(topic.topicId());
             items.add(
@@ -217,30 +217,30 @@ record TopicsApi(Topics topics, int usualPartitions) {
     }
 
     private List<LogState> toDelete(
-            DeleteTopicState asked,
+            DeleteTopicState topic,
             TopicBatch batch,
             Map<Uuid, List<LogState>> byId,
             Caller caller) {
-        if ((asked.name() == null) == asked.topicId().equals(Uuid.ZERO_UUID)) {
+        if ((topic.name() == null) == topic.topicId().equals(Uuid.ZERO_UUID)) {
             throw Errors.INVALID_REQUEST.exception("give either the name of a topic or its id");
         }
-        if (asked.name() != null) {
-            if (!caller.sees(asked.name())) { // and so must not learn whether the topic exists
-                caller.requireOnClusterOrTopic(asked.name(), Operation.OPERATION_DELETE);
+        if (topic.name() != null) {
+            if (!caller.sees(topic.name())) { // and so must not learn whether the topic exists
+                caller.requireOnClusterOrTopic(topic.name(), Operation.OPERATION_DELETE);
                 if (!caller.mayOnCluster(Operation.OPERATION_DELETE)) {
-                    caller.requireToSee(asked.name());
+                    caller.requireToSee(topic.name());
                 }
             }
             batch.refresh();
-            List<LogState> named = KafkaErrors.partitions(topics, asked.name());
-            caller.requireOnClusterOrTopic(asked.name(), Operation.OPERATION_DELETE);
+            List<LogState> named = KafkaErrors.partitions(topics, topic.name());
+            caller.requireOnClusterOrTopic(topic.name(), Operation.OPERATION_DELETE);
             return named;
         }
         batch.refresh();
         if (byId.isEmpty()) {
             topics.all().values().forEach(one -> byId.put(TopicIds.of(one), one));
         }
-        List<LogState> partitions = byId.get(asked.topicId());
+        List<LogState> partitions = byId.get(topic.topicId());
         if (partitions == null) {
             throw Errors.UNKNOWN_TOPIC_ID.exception("no topic has this id");
         }

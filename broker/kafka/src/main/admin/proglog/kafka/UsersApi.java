@@ -142,28 +142,29 @@ record UsersApi(StoredAccess stored) {
         return validated;
     }
 
-    private UserChange deletion(ScramCredentialDeletion asked) {
-        if (asked.name().isEmpty()) {
+    private UserChange deletion(ScramCredentialDeletion deletion) {
+        if (deletion.name().isEmpty()) {
             throw Errors.UNACCEPTABLE_CREDENTIAL.exception("a user needs a name");
         }
-        String mechanism = mechanism(asked.mechanism()).mechanismName();
+        String mechanism = mechanism(deletion.mechanism()).mechanismName();
         UserEntry present =
-                users(stored.current()).getOrDefault(asked.name(), UserEntry.getDefaultInstance());
+                users(stored.current())
+                        .getOrDefault(deletion.name(), UserEntry.getDefaultInstance());
         if (!has(present, mechanism)) {
             throw Errors.RESOURCE_NOT_FOUND.exception(
                     "the user has no credential for " + mechanism);
         }
-        stored.requireInNoFile(asked.name());
+        stored.requireInNoFile(deletion.name());
         return new UserChange(user -> without(user, mechanism).build(), () -> true);
     }
 
-    private static UserChange upsertion(ScramCredentialUpsertion asked) {
+    private static UserChange upsertion(ScramCredentialUpsertion upsertion) {
         try {
-            StoredAccess.requireUserName(asked.name());
+            StoredAccess.requireUserName(upsertion.name());
         } catch (IllegalArgumentException invalid) {
             throw Errors.UNACCEPTABLE_CREDENTIAL.exception(invalid.getMessage());
         }
-        Credential credential = credential(asked);
+        Credential credential = credential(upsertion);
         AtomicBoolean replaces = new AtomicBoolean();
         return new UserChange(
                 user -> {
@@ -189,16 +190,16 @@ record UsersApi(StoredAccess stored) {
         return kept.addCredentials(credential).build();
     }
 
-    private static Credential credential(ScramCredentialUpsertion asked) {
-        ScramMechanism mechanism = mechanism(asked.mechanism());
-        if (asked.iterations() < mechanism.minIterations()
-                || asked.iterations() > mechanism.maxIterations()) {
+    private static Credential credential(ScramCredentialUpsertion upsertion) {
+        ScramMechanism mechanism = mechanism(upsertion.mechanism());
+        if (upsertion.iterations() < mechanism.minIterations()
+                || upsertion.iterations() > mechanism.maxIterations()) {
             throw Errors.UNACCEPTABLE_CREDENTIAL.exception(
                     "the iterations must be from %s to %s"
                             .formatted(mechanism.minIterations(), mechanism.maxIterations()));
-        } else if (asked.salt().length == 0
-                || asked.salt().length > MAX_SALT_BYTES
-                || asked.saltedPassword().length == 0) {
+        } else if (upsertion.salt().length == 0
+                || upsertion.salt().length > MAX_SALT_BYTES
+                || upsertion.saltedPassword().length == 0) {
             throw Errors.UNACCEPTABLE_CREDENTIAL.exception(
                     "a credential needs a salted password, and a salt of 1 to %s bytes"
                             .formatted(MAX_SALT_BYTES));
@@ -209,7 +210,9 @@ record UsersApi(StoredAccess stored) {
                         mechanism,
                         scram ->
                                 scram.generateCredential(
-                                        asked.salt(), asked.saltedPassword(), asked.iterations())));
+                                        upsertion.salt(),
+                                        upsertion.saltedPassword(),
+                                        upsertion.iterations())));
     }
 
     private static ScramMechanism mechanism(byte type) {

@@ -145,16 +145,16 @@ final class EpochGroup {
     private EpochMember join(Heartbeat heartbeat, TopicLayout topics, LongConsumer room, long now) {
         String id = heartbeat.memberId();
         Optional<EpochMember> former =
-                ofInstance(heartbeat.asked().instanceId()).or(() -> find(id));
+                ofInstance(heartbeat.request().instanceId()).or(() -> find(id));
         if (former.filter(one -> !one.id().equals(id) && one.epoch != Heartbeat.RESTARTS)
                 .filter(one -> !one.isClassic()) // which never says that it restarts
                 .isPresent()) {
             throw Errors.UNRELEASED_INSTANCE_ID.exception(
                     ("another consumer has the group.instance.id '%s'; give each consumer its own,"
                                     + " or wait %s s for the session of a crashed one to end")
-                            .formatted(heartbeat.asked().instanceId(), sessionMillis() / 1000));
+                            .formatted(heartbeat.request().instanceId(), sessionMillis() / 1000));
         }
-        return seat(admitted(heartbeat::update, former, room), former, topics, now);
+        return enrol(admitted(heartbeat::update, former, room), former, topics, now);
     }
 
     /// Lets a member of the classic protocol join or rejoin, and takes it as far as it can go.
@@ -168,13 +168,13 @@ final class EpochGroup {
             long now) {
         Optional<EpochMember> former =
                 ofInstance(profile.getInstanceId()).or(() -> find(profile.getId()));
-        EpochMember member = seat(admitted(_ -> profile, former, room), former, topics, now);
+        EpochMember member = enrol(admitted(_ -> profile, former, room), former, topics, now);
         hear(member, topics, room, now);
         handover.move(member, member.epoch, Optional.of(reads), topics, now);
         return member;
     }
 
-    private EpochMember seat(
+    private EpochMember enrol(
             RosterMember profile, Optional<EpochMember> former, TopicLayout topics, long now) {
         String id = profile.getId();
         EpochMember member =
@@ -302,7 +302,7 @@ final class EpochGroup {
     }
 
     private EpochMember sender(Heartbeat heartbeat) {
-        return Optional.of(member(heartbeat.memberId(), heartbeat.asked().instanceId()))
+        return Optional.of(member(heartbeat.memberId(), heartbeat.request().instanceId()))
                 .filter(member -> !member.isClassic())
                 .orElseThrow(Errors.UNKNOWN_MEMBER_ID::exception);
     }

@@ -17,7 +17,7 @@ import proglog.security.LogText;
 /// @param matches what the patterns of the group match, by the ids of the members for which that
 ///   may have changed
 record Heartbeat(
-        ConsumerGroupHeartbeatRequestData asked,
+        ConsumerGroupHeartbeatRequestData request,
         String clientId,
         String host,
         Map<String, Patterns.Matches> matches) {
@@ -31,32 +31,34 @@ record Heartbeat(
     static final int RESTARTS = -2;
 
     /// Rejects a request that is wrong in any state of its group.
-    static void validate(ConsumerGroupHeartbeatRequestData asked) {
-        require(!asked.groupId().isBlank(), "GroupId can't be empty.");
-        requireName(asked.groupId(), "group.id");
-        requireName(asked.memberId(), "the member id");
-        requireName(asked.instanceId(), "group.instance.id");
-        requireName(asked.rackId(), "client.rack");
-        int epoch = asked.memberEpoch();
+    static void validate(ConsumerGroupHeartbeatRequestData request) {
+        require(!request.groupId().isBlank(), "GroupId can't be empty.");
+        requireName(request.groupId(), "group.id");
+        requireName(request.memberId(), "the member id");
+        requireName(request.instanceId(), "group.instance.id");
+        requireName(request.rackId(), "client.rack");
+        int epoch = request.memberEpoch();
         require(epoch >= RESTARTS, "a member epoch is at least -2");
         require(
-                epoch != RESTARTS || asked.instanceId() != null,
+                epoch != RESTARTS || request.instanceId() != null,
                 "a member that leaves with the epoch -2 must send its instance id");
         if (epoch == JOINS) {
             require(
-                    asked.rebalanceTimeoutMs() != -1,
+                    request.rebalanceTimeoutMs() != -1,
                     "a member that joins must send its rebalance timeout");
             require(
-                    asked.topicPartitions() != null && asked.topicPartitions().isEmpty(),
+                    request.topicPartitions() != null && request.topicPartitions().isEmpty(),
                     "a member that joins must send an empty list of partitions");
             require(
-                    asked.subscribedTopicNames() != null || asked.subscribedTopicRegex() != null,
+                    request.subscribedTopicNames() != null
+                            || request.subscribedTopicRegex() != null,
                     "a member that joins must send its topics or its pattern");
         }
-        if (asked.serverAssignor() != null && Assignor.named(asked.serverAssignor()).isEmpty()) {
+        if (request.serverAssignor() != null
+                && Assignor.named(request.serverAssignor()).isEmpty()) {
             throw Errors.UNSUPPORTED_ASSIGNOR.exception(
                     "ServerAssignor %s is not supported. Supported assignors: uniform, range."
-                            .formatted(LogText.of(asked.serverAssignor())));
+                            .formatted(LogText.of(request.serverAssignor())));
         }
     }
 
@@ -74,16 +76,16 @@ record Heartbeat(
     }
 
     String memberId() {
-        return asked.memberId();
+        return request.memberId();
     }
 
     int epoch() {
-        return asked.memberEpoch();
+        return request.memberEpoch();
     }
 
     /// The partitions that the member owns, if it says so.
     Optional<Set<PartitionKey>> owned() {
-        return Optional.ofNullable(asked.topicPartitions())
+        return Optional.ofNullable(request.topicPartitions())
                 .map(topics ->
                         topics.stream()
                                 .flatMap(topic ->
@@ -95,9 +97,10 @@ record Heartbeat(
 
     /// Whether the member sends all fields, as it does when it may have missed a response.
     boolean isFull() {
-        return asked.rebalanceTimeoutMs() != -1
-                && (asked.subscribedTopicNames() != null || asked.subscribedTopicRegex() != null)
-                && asked.topicPartitions() != null;
+        return request.rebalanceTimeoutMs() != -1
+                && (request.subscribedTopicNames() != null
+                        || request.subscribedTopicRegex() != null)
+                && request.topicPartitions() != null;
     }
 
     /// What the member has said of itself `before`, with what it says now.
@@ -107,19 +110,19 @@ record Heartbeat(
         if (epoch() == JOINS) { // a static member's former process may have had other topics
             after.clearTopics().clearPattern().clearClassicProtocols().clearSessionMillis();
         }
-        Optional.ofNullable(asked.instanceId()).ifPresent(after::setInstanceId);
-        Optional.ofNullable(asked.rackId()).ifPresent(after::setRack);
-        Optional.ofNullable(asked.serverAssignor()).ifPresent(after::setAssignor);
-        if (asked.rebalanceTimeoutMs() != -1) {
-            after.setRebalanceMillis(asked.rebalanceTimeoutMs());
+        Optional.ofNullable(request.instanceId()).ifPresent(after::setInstanceId);
+        Optional.ofNullable(request.rackId()).ifPresent(after::setRack);
+        Optional.ofNullable(request.serverAssignor()).ifPresent(after::setAssignor);
+        if (request.rebalanceTimeoutMs() != -1) {
+            after.setRebalanceMillis(request.rebalanceTimeoutMs());
         }
-        if (asked.subscribedTopicNames() != null) {
+        if (request.subscribedTopicNames() != null) {
             after.clearTopics()
                     .addAllTopics(
-                            asked.subscribedTopicNames().stream().distinct().sorted().toList());
+                            request.subscribedTopicNames().stream().distinct().sorted().toList());
         }
         after.setPattern(
-                Objects.requireNonNullElse(asked.subscribedTopicRegex(), after.getPattern()));
+                Objects.requireNonNullElse(request.subscribedTopicRegex(), after.getPattern()));
         if (!after.getPattern().equals(before.getPattern())) {
             after.clearMatched();
         }

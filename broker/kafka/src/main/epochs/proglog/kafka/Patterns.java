@@ -43,22 +43,22 @@ final class Patterns {
     private final Map<String, Due> due = new HashMap<>(); // by member id
     private final String sender;
 
-    /// Finds the searches that are due when `caller` sends `asked` to `group`.
+    /// Finds the searches that are due when `caller` sends `request` to `group`.
     Patterns(
             Optional<EpochGroup> group,
-            ConsumerGroupHeartbeatRequestData asked,
+            ConsumerGroupHeartbeatRequestData request,
             Caller caller,
             TopicLayout topics) {
-        sender = asked.memberId();
+        sender = request.memberId();
         Optional<EpochMember> member =
                 group.flatMap(one -> one.find(sender))
-                        .filter(_ -> asked.memberEpoch() != Heartbeat.JOINS);
+                        .filter(_ -> request.memberEpoch() != Heartbeat.JOINS);
         String pattern =
                 Objects.requireNonNullElse(
-                        asked.subscribedTopicRegex(),
+                        request.subscribedTopicRegex(),
                         member.map(one -> one.profile.getPattern()).orElse(""));
         Search search = new Search(pattern, topics, Optional.of(caller));
-        if (asked.memberEpoch() < Heartbeat.JOINS
+        if (request.memberEpoch() < Heartbeat.JOINS
                 || member.filter(one -> one.hasSearched(search)).isPresent()) {
             return;
         }

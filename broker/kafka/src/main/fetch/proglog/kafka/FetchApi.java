@@ -41,7 +41,7 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
     private final class PartitionFetch {
 
         private final SessionPartition entry;
-        private final FetchPartition asked;
+        private final FetchPartition requested;
         private final boolean readsZstd;
         private final boolean readsCommitted;
         private final PartitionData result;
@@ -56,11 +56,11 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
             this.memory = memory;
             this.readsZstd = version >= ZSTD_VERSION;
             this.entry = entry;
-            this.asked = entry.asked();
-            this.counted = asked.fetchOffset();
+            this.requested = entry.requested();
+            this.counted = requested.fetchOffset();
             this.result =
                     new PartitionData()
-                            .setPartitionIndex(asked.partition())
+                            .setPartitionIndex(requested.partition())
                             .setHighWatermark(-1)
                             .setRecords(MemoryRecords.EMPTY);
         }
@@ -78,8 +78,8 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
                 connection.caller().requireToReplicate();
             }
             connection.caller().requireOnTopic(entry.topic(), Action.CONSUME);
-            Partition led = KafkaErrors.led(topics, entry.topic(), asked.partition());
-            partition = Optional.of(OffsetsApi.requireEpoch(led, asked.currentLeaderEpoch()));
+            Partition led = KafkaErrors.led(topics, entry.topic(), requested.partition());
+            partition = Optional.of(OffsetsApi.requireEpoch(led, requested.currentLeaderEpoch()));
             entry.watch(led);
         }
 
@@ -90,25 +90,25 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
                 throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
             }
             OffsetRange held = partition.offsets();
-            if (asked.fetchOffset() > held.next()) {
+            if (requested.fetchOffset() > held.next()) {
                 held = OffsetsApi.confirmed(partition);
             }
             long stable = partition.transactions().stableOffset(held);
             result.setLogStartOffset(held.first())
                     .setHighWatermark(held.next())
                     .setLastStableOffset(stable);
-            if (asked.fetchOffset() < held.first() || asked.fetchOffset() > held.next()) {
+            if (requested.fetchOffset() < held.first() || requested.fetchOffset() > held.next()) {
                 throw Errors.OFFSET_OUT_OF_RANGE.exception();
             }
             return new OffsetRange(
-                    asked.fetchOffset(),
-                    readsCommitted ? Math.max(asked.fetchOffset(), stable) : held.next());
+                    requested.fetchOffset(),
+                    readsCommitted ? Math.max(requested.fetchOffset(), stable) : held.next());
         }
 
         /// Counts the unread bytes of this partition, up to `enough`.
         void count(Partition partition, int enough) {
             long end = unread(partition).next();
-            int most = Math.min(enough, Math.max(1, asked.partitionMaxBytes()));
+            int most = Math.min(enough, Math.max(1, requested.partitionMaxBytes()));
             if (counted < end && enough == 1) {
                 waiting = 1;
             }
@@ -123,7 +123,7 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
 
         void read(Partition partition, int room, boolean isFirst) {
             OffsetRange unread = unread(partition);
-            int most = Math.min(room, asked.partitionMaxBytes());
+            int most = Math.min(room, requested.partitionMaxBytes());
             if (!unread.isEmpty() && (room > 0 || isFirst)) {
                 result.setRecords(records(unread, most, isFirst));
             }
@@ -141,10 +141,10 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
         }
     }
 
-    void respond(Request request, FetchRequestData asked, Connection connection) {
+    void respond(Request request, FetchRequestData data, Connection connection) {
         FetchSession session;
         try {
-            session = sessions.of(asked, connection);
+            session = sessions.of(data, connection);
         } catch (ApiException unknown) {
             var response =
                     new FetchResponseData().setErrorCode(Errors.forException(unknown).code());
@@ -153,7 +153,7 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
             return;
         }
         try (FetchMemory memory = new FetchMemory(BlockPool.SHARED)) {
-            respond(request, asked, session, connection, memory);
+            respond(request, data, session, connection, memory);
         } finally {
             if (!session.isKept()) {
                 session.close();
@@ -163,27 +163,27 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
 
     private void respond(
             Request request,
-            FetchRequestData asked,
+            FetchRequestData data,
             FetchSession session,
             Connection connection,
             FetchMemory memory) {
-        boolean readsCommitted = asked.isolationLevel() == IsolationLevel.READ_COMMITTED.id();
+        boolean readsCommitted = data.isolationLevel() == IsolationLevel.READ_COMMITTED.id();
         List<PartitionFetch> fetches =
                 awaitRecords(
                         session,
-                        asked,
+                        data,
                         connection,
                         entry -> {
                             var fetch =
                                     new PartitionFetch(
                                             entry, request.version(), readsCommitted, memory);
-                            fetch.attempt(() -> fetch.open(connection, asked.replicaId()));
+                            fetch.attempt(() -> fetch.open(connection, data.replicaId()));
                             return fetch;
                         });
         long wanted = wanted(fetches.stream().filter(fetch -> fetch.waiting > 0).toList());
         // When memory runs short, responses shrink until they fit into their socket buffers.
         long fair = Math.clamp(budget.free() / PARTS_OF_FREE, MIN_ROOM, Limits.FETCH_BYTES);
-        int room = (int) Math.min(Math.clamp(asked.maxBytes(), 0, fair), wanted);
+        int room = (int) Math.min(Math.clamp(data.maxBytes(), 0, fair), wanted);
         MemoryPool.Share share = readWithinShare(fetches, room, connection, memory);
         connection.respond(request, response(fetches, session), request.version(), share);
     }
@@ -211,7 +211,7 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
 
     private static long wanted(List<PartitionFetch> fetches) {
         return fetches.stream()
-                .mapToLong(fetch -> Math.max(1, fetch.asked.partitionMaxBytes()))
+                .mapToLong(fetch -> Math.max(1, fetch.requested.partitionMaxBytes()))
                 .sum();
     }
 
@@ -241,13 +241,13 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
     // Returns the partitions that were due meanwhile, in their turn.
     private static List<PartitionFetch> awaitRecords(
             FetchSession session,
-            FetchRequestData asked,
+            FetchRequestData request,
             Connection connection,
             Function<SessionPartition, PartitionFetch> open) {
-        int enough = Math.clamp(asked.minBytes(), 1, Limits.FETCH_BYTES);
+        int enough = Math.clamp(request.minBytes(), 1, Limits.FETCH_BYTES);
         Duration wait =
                 Duration.ofMillis(
-                        asked.minBytes() > 0 && !session.isEmpty() ? asked.maxWaitMs() : 0);
+                        request.minBytes() > 0 && !session.isEmpty() ? request.maxWaitMs() : 0);
         Map<SessionPartition, PartitionFetch> visited = new LinkedHashMap<>();
         connection.await(
                 () -> {
@@ -283,7 +283,7 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
             if (fetch.waiting > 0
                     && sent > 0
                     && sent == before
-                    && room - sent < fetch.asked.partitionMaxBytes()) {
+                    && room - sent < fetch.requested.partitionMaxBytes()) {
                 break; // the response is full, and further batches would be read in vain
             }
         }

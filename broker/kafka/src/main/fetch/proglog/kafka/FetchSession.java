@@ -40,14 +40,14 @@ final class FetchSession implements AutoCloseable {
     private long turns;
     private Deadline review = Deadline.after(REVIEW);
 
-    /// A session without an id, with the partitions of the full request `asked`.
+    /// A session without an id, with the partitions of the full request `request`.
     ///
     /// @param wake runs when a partition becomes due, and must not block
     /// @param room has a permit for each partition that sessions with an id may still take
-    FetchSession(FetchRequestData asked, Runnable wake, Semaphore room) {
+    FetchSession(FetchRequestData request, Runnable wake, Semaphore room) {
         this.wake = wake;
         this.room = room;
-        for (FetchTopic topic : asked.topics()) {
+        for (FetchTopic topic : request.topics()) {
             for (FetchPartition one : topic.partitions()) {
                 SessionPartition added = newPartition(topic.topic(), one);
                 if (partitions.putIfAbsent(
@@ -59,9 +59,9 @@ final class FetchSession implements AutoCloseable {
         }
     }
 
-    private SessionPartition newPartition(String topic, FetchPartition asked) {
+    private SessionPartition newPartition(String topic, FetchPartition wanted) {
         var partition = new SessionPartition(topic, due::add, wake);
-        partition.ask(asked);
+        partition.ask(wanted);
         moveToEnd(partition);
         return partition;
     }
@@ -78,8 +78,8 @@ final class FetchSession implements AutoCloseable {
     }
 
     /// Applies an incremental request. Returns false if the session cannot be kept any longer.
-    synchronized boolean update(FetchRequestData asked) {
-        for (FetchTopic topic : asked.topics()) {
+    synchronized boolean update(FetchRequestData request) {
+        for (FetchTopic topic : request.topics()) {
             if (!Topics.isName(topic.topic())) {
                 return false;
             }
@@ -91,7 +91,7 @@ final class FetchSession implements AutoCloseable {
                         .ask(one);
             }
         }
-        for (ForgottenTopic topic : asked.forgottenTopicsData()) {
+        for (ForgottenTopic topic : request.forgottenTopicsData()) {
             for (int index : topic.partitions()) {
                 Optional.ofNullable(partitions.remove(new TopicPartition(topic.topic(), index)))
                         .ifPresent(SessionPartition::close);

@@ -31,39 +31,39 @@ final class FetchSessions {
         return room.availablePermits();
     }
 
-    /// Whether `asked` names all its partitions, and gets a result for each.
-    static boolean isFull(FetchRequestData asked) {
-        return asked.sessionEpoch() == FetchMetadata.INITIAL_EPOCH
-                || asked.sessionEpoch() == FetchMetadata.FINAL_EPOCH;
+    /// Whether `request` names all its partitions, and gets a result for each.
+    static boolean isFull(FetchRequestData request) {
+        return request.sessionEpoch() == FetchMetadata.INITIAL_EPOCH
+                || request.sessionEpoch() == FetchMetadata.FINAL_EPOCH;
     }
 
-    /// The session that `asked` begins or continues, which the caller closes unless it is kept.
+    /// The session that `request` begins or continues, which the caller closes unless it is kept.
     /// Throws Kafka's error for a request that does not continue the connection's session.
-    FetchSession of(FetchRequestData asked, Connection connection) {
+    FetchSession of(FetchRequestData request, Connection connection) {
         Channel channel = connection.client().channel();
         Optional<FetchSession> named =
                 Optional.ofNullable(channel.attr(KEPT).get())
-                        .filter(kept -> kept.id() == asked.sessionId() && !kept.isClosed());
-        if (!isFull(asked)) {
+                        .filter(kept -> kept.id() == request.sessionId() && !kept.isClosed());
+        if (!isFull(request)) {
             return continued(
                     named.orElseThrow(Errors.FETCH_SESSION_ID_NOT_FOUND::exception),
-                    asked,
+                    request,
                     connection);
         }
         named.ifPresent(FetchSession::close);
-        FetchSession session = new FetchSession(asked, connection::wake, room);
-        if (asked.sessionEpoch() == FetchMetadata.INITIAL_EPOCH) {
+        FetchSession session = new FetchSession(request, connection::wake, room);
+        if (request.sessionEpoch() == FetchMetadata.INITIAL_EPOCH) {
             keep(session, channel);
         }
         return session;
     }
 
     private FetchSession continued(
-            FetchSession session, FetchRequestData asked, Connection connection) {
-        if (asked.sessionEpoch() != session.epoch()) {
+            FetchSession session, FetchRequestData request, Connection connection) {
+        if (request.sessionEpoch() != session.epoch()) {
             throw Errors.INVALID_FETCH_SESSION_EPOCH.exception();
         }
-        if (!session.update(asked)) {
+        if (!session.update(request)) {
             session.close();
             throw Errors.FETCH_SESSION_ID_NOT_FOUND.exception();
         }

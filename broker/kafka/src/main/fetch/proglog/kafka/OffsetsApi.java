@@ -54,16 +54,16 @@ record OffsetsApi(Topics topics) {
         for (OffsetForLeaderTopic topic : request.topics()) {
             var ofTopic = new OffsetForLeaderTopicResult().setTopic(topic.topic());
             response.topics().add(ofTopic);
-            for (OffsetForLeaderPartition asked : topic.partitions()) {
-                EpochEndOffset result = new EpochEndOffset().setPartition(asked.partition());
+            for (OffsetForLeaderPartition wanted : topic.partitions()) {
+                EpochEndOffset result = new EpochEndOffset().setPartition(wanted.partition());
                 parts.add(
                         () -> {
                             if (!caller.mayOnCluster(Operation.OPERATION_CLUSTER_ACTION)) {
                                 caller.requireToSee(topic.topic());
                             }
                             endOfEpoch(
-                                    KafkaErrors.led(topics, topic.topic(), asked.partition()),
-                                    asked,
+                                    KafkaErrors.led(topics, topic.topic(), wanted.partition()),
+                                    wanted,
                                     deadline,
                                     result);
                         },
@@ -77,15 +77,15 @@ record OffsetsApi(Topics topics) {
 
     private static void endOfEpoch(
             Partition partition,
-            OffsetForLeaderPartition asked,
+            OffsetForLeaderPartition wanted,
             Deadline deadline,
             EpochEndOffset result) {
-        History history = requireEpoch(partition, asked.currentLeaderEpoch()).history();
-        if (asked.leaderEpoch() >= 0) {
+        History history = requireEpoch(partition, wanted.currentLeaderEpoch()).history();
+        if (wanted.leaderEpoch() >= 0) {
             result.setEndOffset(
-                            history.divergence(asked.leaderEpoch())
+                            history.divergence(wanted.leaderEpoch())
                                     .orElseGet(() -> partition.confirmedOffsets(deadline).next()))
-                    .setLeaderEpoch(asked.leaderEpoch());
+                    .setLeaderEpoch(wanted.leaderEpoch());
         }
     }
 
@@ -107,24 +107,24 @@ record OffsetsApi(Topics topics) {
         for (ListOffsetsTopic topic : request.topics()) {
             ListOffsetsTopicResponse ofTopic = new ListOffsetsTopicResponse().setName(topic.name());
             response.topics().add(ofTopic);
-            for (ListOffsetsPartition asked : topic.partitions()) {
+            for (ListOffsetsPartition wanted : topic.partitions()) {
                 ListOffsetsPartitionResponse result =
                         new ListOffsetsPartitionResponse()
-                                .setPartitionIndex(asked.partitionIndex());
+                                .setPartitionIndex(wanted.partitionIndex());
                 parts.addInTwoSteps(
                         () -> {
                             caller.requireToSee(topic.name());
                             repeats.requireOnce(
-                                    new TopicPartition(topic.name(), asked.partitionIndex()));
-                            requireKnown(asked.timestamp(), version);
+                                    new TopicPartition(topic.name(), wanted.partitionIndex()));
+                            requireKnown(wanted.timestamp(), version);
                             Partition partition =
                                     requireEpoch(
                                             KafkaErrors.led(
-                                                    topics, topic.name(), asked.partitionIndex()),
-                                            asked.currentLeaderEpoch());
+                                                    topics, topic.name(), wanted.partitionIndex()),
+                                            wanted.currentLeaderEpoch());
                             OffsetRange all = partition.confirmedOffsets(deadline);
                             return () -> {
-                                find(partition, all, asked.timestamp(), readsCommitted, result);
+                                find(partition, all, wanted.timestamp(), readsCommitted, result);
                                 if (version >= HAS_EPOCH_FROM && result.offset() >= 0) {
                                     result.setLeaderEpoch(partition.history().epoch());
                                 }

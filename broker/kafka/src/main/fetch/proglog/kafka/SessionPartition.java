@@ -17,7 +17,7 @@ final class SessionPartition implements AutoCloseable {
     private final Consumer<SessionPartition> queue;
     private final Runnable wake;
     private final AtomicBoolean isDue = new AtomicBoolean();
-    private final FetchPartition asked = new FetchPartition();
+    private final FetchPartition requested = new FetchPartition();
     private @Nullable Partition watched; // guarded by this, as the next two
     private Consensus.Registration watcher = () -> {};
     private boolean isClosed;
@@ -38,13 +38,14 @@ final class SessionPartition implements AutoCloseable {
         return topic;
     }
 
-    FetchPartition asked() {
-        return asked;
+    FetchPartition requested() {
+        return requested;
     }
 
     // The request's own object may have tagged fields of any size, so the session does not keep it.
     void ask(FetchPartition now) {
-        asked.setPartition(now.partition())
+        requested
+                .setPartition(now.partition())
                 .setCurrentLeaderEpoch(now.currentLeaderEpoch())
                 .setFetchOffset(now.fetchOffset())
                 .setPartitionMaxBytes(now.partitionMaxBytes());

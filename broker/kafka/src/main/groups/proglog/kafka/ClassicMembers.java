@@ -38,17 +38,17 @@ record ClassicMembers(Coordinator.Term led, String name, EpochGroup group) {
     ///
     /// @param sees whether the member may see a topic; an assignment would reveal it
     JoinGroupResponseData join(
-            JoinGroupRequestData asked, short version, Member member, Predicate<String> sees) {
-        Map<String, ByteString> protocols = GroupsApi.protocols(asked);
-        requireCompatible(asked, protocols.keySet());
-        String instance = asked.groupInstanceId();
-        boolean isNew = asked.memberId().isEmpty();
+            JoinGroupRequestData request, short version, Member member, Predicate<String> sees) {
+        Map<String, ByteString> protocols = GroupsApi.protocols(request);
+        requireCompatible(request, protocols.keySet());
+        String instance = request.groupInstanceId();
+        boolean isNew = request.memberId().isEmpty();
         String id =
                 isNew
                         ? GroupsApi.newMemberId(
                                 member, group.ofInstance(instance).map(EpochMember::id))
-                        : asked.memberId();
-        if (isNew && GroupsApi.invites(asked, version)) {
+                        : request.memberId();
+        if (isNew && GroupsApi.invites(request, version)) {
             return GroupsApi.failed(Errors.MEMBER_ID_REQUIRED).setMemberId(id);
         }
         Subscription subscription =
@@ -75,13 +75,13 @@ record ClassicMembers(Coordinator.Term led, String name, EpochGroup group) {
     }
 
     // The members need a common protocol when the group returns to the classic one.
-    private void requireCompatible(JoinGroupRequestData asked, Set<String> protocols) {
+    private void requireCompatible(JoinGroupRequestData request, Set<String> protocols) {
         var others =
                 group.members().stream()
-                        .filter(one -> !one.id().equals(asked.memberId()))
+                        .filter(one -> !one.id().equals(request.memberId()))
                         .filter(one ->
-                                !one.profile.getInstanceId().equals(asked.groupInstanceId()));
-        if (!asked.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE)
+                                !one.profile.getInstanceId().equals(request.groupInstanceId()));
+        if (!request.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE)
                 || Migration.common(protocols, others).findAny().isEmpty()) {
             throw incompatible();
         }
@@ -125,14 +125,15 @@ record ClassicMembers(Coordinator.Term led, String name, EpochGroup group) {
         return member;
     }
 
-    SyncGroupResponseData sync(SyncGroupRequestData asked) {
-        EpochMember member = hear(asked.memberId(), asked.groupInstanceId(), asked.generationId());
+    SyncGroupResponseData sync(SyncGroupRequestData request) {
+        EpochMember member =
+                hear(request.memberId(), request.groupInstanceId(), request.generationId());
         if (!group.isStored(member.id())) {
             throw Errors.REBALANCE_IN_PROGRESS.exception();
         }
         return new SyncGroupResponseData()
-                .setProtocolType(asked.protocolType())
-                .setProtocolName(asked.protocolName())
+                .setProtocolType(request.protocolType())
+                .setProtocolName(request.protocolName())
                 .setAssignment(
                         new ClassicPayloads(led.topics())
                                 .assignment(member.assigned.keySet())

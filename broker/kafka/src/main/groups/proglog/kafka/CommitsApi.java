@@ -41,17 +41,17 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
     private static final long BYTES_OF_A_COMMIT = 64; // without metadata
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
-    OffsetCommitResponseData commit(OffsetCommitRequestData asked, short version, Caller caller) {
-        GroupsApi.requireForCommits(asked.groupId(), caller);
-        asked.topics()
+    OffsetCommitResponseData commit(OffsetCommitRequestData request, short version, Caller caller) {
+        GroupsApi.requireForCommits(request.groupId(), caller);
+        request.topics()
                 .forEach(topic ->
                         learnOf(
                                 topic.name(),
                                 topic.partitions().stream().mapToInt(one -> one.partitionIndex())));
         OffsetCommitResponseData response = new OffsetCommitResponseData();
-        Group.Builder change = Group.newBuilder().setName(asked.groupId());
+        Group.Builder change = Group.newBuilder().setName(request.groupId());
         List<OffsetCommitResponsePartition> known = new ArrayList<>();
-        for (var topic : asked.topics()) {
+        for (var topic : request.topics()) {
             OffsetCommitResponseTopic ofTopic =
                     new OffsetCommitResponseTopic().setName(topic.name());
             response.topics().add(ofTopic);
@@ -71,7 +71,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                                                     partition.committedMetadata(),
                                                     caller)
                                             .setRetentionMillis(
-                                                    Math.max(0, asked.retentionTimeMs()))
+                                                    Math.max(0, request.retentionTimeMs()))
                                             .build());
                         });
                 ofTopic.partitions().add(result.setErrorCode(error.error().code()));
@@ -80,7 +80,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         if (!known.isEmpty()) {
             ApiError error =
                     KafkaErrors.ofGroup(() ->
-                            await(coordinator.with(led -> store(led, asked, version, change))));
+                            await(coordinator.with(led -> store(led, request, version, change))));
             if (error.isFailure()) {
                 known.forEach(result -> result.setErrorCode(error.error().code()));
             }
@@ -113,22 +113,22 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
 
     private static CompletableFuture<?> store(
             Coordinator.Term led,
-            OffsetCommitRequestData asked,
+            OffsetCommitRequestData request,
             short version,
             Group.Builder change) {
-        int generation = asked.generationIdOrMemberEpoch();
+        int generation = request.generationIdOrMemberEpoch();
         LongToIntFunction logEpochs =
                 new CommitFence(
                                 led,
-                                asked.groupId(),
-                                asked.memberId(),
-                                asked.groupInstanceId(),
+                                request.groupId(),
+                                request.memberId(),
+                                request.groupInstanceId(),
                                 generation)
                         .requireMayCommit(version, change.getCommitsMap().keySet());
         if (change.getCommitsCount() == 0) {
             return CompletableFuture.completedFuture(null);
         }
-        Group stored = led.stored(asked.groupId());
+        Group stored = led.stored(request.groupId());
         requireRoom(led, stored, change, generation >= 0);
         Map.copyOf(change.getCommitsMap())
                 .forEach((partitionId, commit) -> {
@@ -194,26 +194,26 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                 .getId();
     }
 
-    OffsetDeleteResponseData delete(OffsetDeleteRequestData asked, Caller caller) {
+    OffsetDeleteResponseData delete(OffsetDeleteRequestData request, Caller caller) {
         OffsetDeleteResponseData response = new OffsetDeleteResponseData();
-        ApiError error = KafkaErrors.ofGroup(() -> delete(asked, caller, response));
+        ApiError error = KafkaErrors.ofGroup(() -> delete(request, caller, response));
         return error.isSuccess()
                 ? response
                 : new OffsetDeleteResponseData().setErrorCode(error.error().code());
     }
 
     private void delete(
-            OffsetDeleteRequestData asked, Caller caller, OffsetDeleteResponseData response) {
-        caller.requireOnGroup(asked.groupId(), Action.MANAGE);
-        if (asked.groupId().isEmpty()) {
+            OffsetDeleteRequestData request, Caller caller, OffsetDeleteResponseData response) {
+        caller.requireOnGroup(request.groupId(), Action.MANAGE);
+        if (request.groupId().isEmpty()) {
             throw GroupsApi.invalidName();
         }
         topics.refresh(Deadline.never());
         GroupDeletions deletions = new GroupDeletions(coordinator);
         Predicate<String> inUse =
-                coordinator.with(led -> deletions.subscribed(led, asked.groupId()));
+                coordinator.with(led -> deletions.subscribed(led, request.groupId()));
         Map<Long, String> deleted = new HashMap<>();
-        for (var topic : asked.topics()) {
+        for (var topic : request.topics()) {
             OffsetDeleteResponseTopic ofTopic =
                     new OffsetDeleteResponseTopic().setName(topic.name());
             response.topics().add(ofTopic);
@@ -231,7 +231,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                                         .setErrorCode(error.error().code()));
             }
         }
-        deletions.deleteOffsets(asked.groupId(), deleted);
+        deletions.deleteOffsets(request.groupId(), deleted);
     }
 
     /// The topics in `subscriptions`; empty if they are not those of consumers.

@@ -45,32 +45,32 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
     }
 
     ConsumerGroupHeartbeatResponseData heartbeat(
-            ConsumerGroupHeartbeatRequestData asked,
+            ConsumerGroupHeartbeatRequestData request,
             short version,
             String clientId,
             Caller caller) {
         var response = new AtomicReference<>(new ConsumerGroupHeartbeatResponseData());
         ApiError error =
                 KafkaErrors.ofGroup(() -> {
-                    admit(asked, version, caller);
-                    response.set(serve(asked, GroupsApi.shortened(clientId), caller));
+                    admit(request, version, caller);
+                    response.set(serve(request, GroupsApi.shortened(clientId), caller));
                 });
         return Objects.requireNonNull(response.get())
                 .setErrorCode(error.error().code())
                 .setErrorMessage(error.message());
     }
 
-    private void admit(ConsumerGroupHeartbeatRequestData asked, short version, Caller caller) {
-        caller.requireOnGroup(asked.groupId(), Action.CONSUME);
-        Objects.requireNonNullElse(asked.subscribedTopicNames(), List.<String>of())
+    private void admit(ConsumerGroupHeartbeatRequestData request, short version, Caller caller) {
+        caller.requireOnGroup(request.groupId(), Action.CONSUME);
+        Objects.requireNonNullElse(request.subscribedTopicNames(), List.<String>of())
                 .forEach(caller::requireToSee);
-        boolean joins = asked.memberEpoch() == Heartbeat.JOINS;
+        boolean joins = request.memberEpoch() == Heartbeat.JOINS;
         if (version == 0
                 && joins
-                && asked.memberId().isEmpty()) { // later, clients choose their ids
-            asked.setMemberId(Uuid.randomUuid().toString());
+                && request.memberId().isEmpty()) { // later, clients choose their ids
+            request.setMemberId(Uuid.randomUuid().toString());
         }
-        Heartbeat.validate(asked);
+        Heartbeat.validate(request);
         if (joins) {
             requireFormat();
         }
@@ -88,16 +88,16 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
 
     // A topic that is created during the matching would go only to those who subscribe by name.
     private ConsumerGroupHeartbeatResponseData serve(
-            ConsumerGroupHeartbeatRequestData asked, String clientId, Caller caller) {
-        String name = asked.groupId();
+            ConsumerGroupHeartbeatRequestData request, String clientId, Caller caller) {
+        String name = request.groupId();
         Runnable mayMix =
-                asked.memberEpoch() == Heartbeat.JOINS ? mixed.prepare(name, false) : () -> {};
+                request.memberEpoch() == Heartbeat.JOINS ? mixed.prepare(name, false) : () -> {};
         for (int attempt = 1; ; attempt++) {
             Patterns patterns =
                     coordinator.with(led ->
-                            new Patterns(led.findEpochGroup(name), asked, caller, led.topics()));
+                            new Patterns(led.findEpochGroup(name), request, caller, led.topics()));
             var heartbeat =
-                    new Heartbeat(asked, clientId, GroupsApi.host(caller), patterns.match());
+                    new Heartbeat(request, clientId, GroupsApi.host(caller), patterns.match());
             boolean mayRetry = attempt < MATCHING_ATTEMPTS;
             Optional<Outcome> outcome =
                     coordinator.with(led ->
@@ -105,7 +105,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
                                     ? Optional.empty()
                                     : Optional.of(serve(led, heartbeat, mayMix)));
             if (outcome.isPresent()) {
-                awaitStored(coordinator, name, outcome.get().group(), asked.memberId());
+                awaitStored(coordinator, name, outcome.get().group(), request.memberId());
                 return outcome.get().response();
             }
         }
@@ -115,7 +115,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
     ///
     /// @param mayMix throws unless a group may have both protocols
     static Outcome serve(Coordinator.Term led, Heartbeat heartbeat, Runnable mayMix) {
-        String name = heartbeat.asked().groupId();
+        String name = heartbeat.request().groupId();
         Optional<EpochGroup> upgraded =
                 heartbeat.epoch() == Heartbeat.JOINS
                         ? upgraded(led, name, mayMix)
@@ -123,7 +123,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
         EpochGroup group = upgraded.orElseGet(() -> group(led, name, heartbeat.epoch()));
         led.configure(name, group);
         LongConsumer room =
-                room(led, name, group, heartbeat.memberId(), heartbeat.asked().instanceId());
+                room(led, name, group, heartbeat.memberId(), heartbeat.request().instanceId());
         var response = group.heartbeat(heartbeat, led.topics(), room, led.now());
         upgraded.ifPresent(one -> led.upgrade(name, one));
         return new Outcome(group, response);
@@ -182,9 +182,9 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
     }
 
     ConsumerGroupDescribeResponseData describe(
-            ConsumerGroupDescribeRequestData asked, Caller caller) {
+            ConsumerGroupDescribeRequestData request, Caller caller) {
         var response = new ConsumerGroupDescribeResponseData();
-        for (String name : new LinkedHashSet<>(asked.groupIds())) {
+        for (String name : new LinkedHashSet<>(request.groupIds())) {
             ApiError error =
                     KafkaErrors.ofGroup(() -> {
                         caller.requireToSeeGroup(name);
@@ -193,7 +193,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
                         }
                         DescribedGroup group = coordinator.with(led -> describe(led, name));
                         topicsOf(group).forEach(caller::requireToSee);
-                        if (asked.includeAuthorizedOperations()) {
+                        if (request.includeAuthorizedOperations()) {
                             group.setAuthorizedOperations(Operations.onGroup(caller, name));
                         }
                         response.groups().add(group);

@@ -79,29 +79,29 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
                 "set group.id to 1 to %s characters".formatted(Limits.GROUP_NAME_CHARACTERS));
     }
 
-    JoinGroupResponseData join(Request request, JoinGroupRequestData asked, Connection connection) {
-        requireUsable(asked.groupId(), connection.caller());
-        Member member = member(request, asked, connection.caller());
-        Runnable mayMix = mixed.prepare(asked.groupId(), true);
+    JoinGroupResponseData join(Request request, JoinGroupRequestData data, Connection connection) {
+        requireUsable(data.groupId(), connection.caller());
+        Member member = member(request, data, connection.caller());
+        Runnable mayMix = mixed.prepare(data.groupId(), true);
         Supplier<JoinGroupResponseData> response =
                 coordinator.with(led -> {
-                    Optional<ClassicMembers> among = ClassicMembers.of(led, asked.groupId());
+                    Optional<ClassicMembers> among = ClassicMembers.of(led, data.groupId());
                     if (among.isEmpty()) {
-                        var joining = join(led, asked, request.version(), member);
+                        var joining = join(led, data, request.version(), member);
                         return () -> connection.await(joining, Deadline.after(MAX_REBALANCE));
                     }
                     mayMix.run();
                     var joined =
                             among.get()
                                     .join(
-                                            asked,
+                                            data,
                                             request.version(),
                                             member,
                                             connection.caller()::sees);
                     return () -> {
                         EpochGroupsApi.awaitStored(
                                 coordinator,
-                                asked.groupId(),
+                                data.groupId(),
                                 among.get().group(),
                                 joined.memberId());
                         return joined;
@@ -111,32 +111,32 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
     }
 
     static CompletableFuture<JoinGroupResponseData> join(
-            Coordinator.Term led, JoinGroupRequestData asked, short version, Member member) {
-        String name = asked.groupId();
-        String instance = asked.groupInstanceId();
-        Map<String, ByteString> protocols = protocols(asked);
-        boolean isNew = asked.memberId().isEmpty();
+            Coordinator.Term led, JoinGroupRequestData request, short version, Member member) {
+        String name = request.groupId();
+        String instance = request.groupInstanceId();
+        Map<String, ByteString> protocols = protocols(request);
+        boolean isNew = request.memberId().isEmpty();
         Optional<String> former =
                 led.find(name).flatMap(group -> StaticMembers.memberId(group, instance));
         led.requireRoom(
                 name,
-                asked.size(new ObjectSerializationCache(), version),
+                request.size(new ObjectSerializationCache(), version),
                 !isNew || former.isPresent());
         if (!isNew) {
             return groupOf(led, name, member.getId(), instance)
-                    .join(member, asked.protocolType(), protocols, led.now());
+                    .join(member, request.protocolType(), protocols, led.now());
         }
         String id = newMemberId(member, former);
         Member named = member.toBuilder().setId(id).build();
         ConsumerGroup group = led.open(name);
-        group.invite(named, asked.protocolType(), protocols.keySet(), led.now());
-        if (invites(asked, version)) {
+        group.invite(named, request.protocolType(), protocols.keySet(), led.now());
+        if (invites(request, version)) {
             return CompletableFuture.completedFuture(
                     failed(Errors.MEMBER_ID_REQUIRED).setMemberId(id));
         }
         // A restarted static member proceeds only when a new coordinator would fence its former id
         // too.
-        return group.join(named, asked.protocolType(), protocols, led.now())
+        return group.join(named, request.protocolType(), protocols, led.now())
                 .thenCombine(
                         led.save(name, group),
                         (response, isStored) ->
@@ -147,9 +147,9 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
     }
 
     /// The subscription for each protocol that a member offers, the favourite first.
-    static Map<String, ByteString> protocols(JoinGroupRequestData asked) {
+    static Map<String, ByteString> protocols(JoinGroupRequestData request) {
         Map<String, ByteString> protocols = new LinkedHashMap<>();
-        asked.protocols()
+        request.protocols()
                 .forEach(one ->
                         protocols.putIfAbsent(one.name(), ByteString.copyFrom(one.metadata())));
         return protocols;
@@ -164,8 +164,8 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
     }
 
     /// Whether a new member first gets its id, and then joins with it.
-    static boolean invites(JoinGroupRequestData asked, short version) {
-        return asked.groupInstanceId() == null && version >= INVITES_FROM;
+    static boolean invites(JoinGroupRequestData request, short version) {
+        return request.groupInstanceId() == null && version >= INVITES_FROM;
     }
 
     static JoinGroupResponseData failed(Errors error) {
@@ -178,30 +178,30 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
                 led.find(name, Errors.UNKNOWN_MEMBER_ID), memberId, instance);
     }
 
-    private static Member member(Request request, JoinGroupRequestData asked, Caller caller) {
-        String instance = asked.groupInstanceId();
+    private static Member member(Request request, JoinGroupRequestData data, Caller caller) {
+        String instance = data.groupInstanceId();
         if (instance != null
                 && (instance.isEmpty() || instance.length() > Limits.GROUP_NAME_CHARACTERS)) {
             throw Errors.INVALID_REQUEST.exception(
                     "set group.instance.id to 1 to %s characters"
                             .formatted(Limits.GROUP_NAME_CHARACTERS));
         }
-        if (asked.sessionTimeoutMs() < MIN_SESSION.toMillis()
-                || asked.sessionTimeoutMs() > MAX_SESSION.toMillis()) {
+        if (data.sessionTimeoutMs() < MIN_SESSION.toMillis()
+                || data.sessionTimeoutMs() > MAX_SESSION.toMillis()) {
             throw Errors.INVALID_SESSION_TIMEOUT.exception(
                     "set session.timeout.ms to %s to %s"
                             .formatted(MIN_SESSION.toMillis(), MAX_SESSION.toMillis()));
         }
         return Member.newBuilder()
-                .setId(asked.memberId())
+                .setId(data.memberId())
                 .setInstanceId(Objects.requireNonNullElse(instance, ""))
                 .setClientId(shortened(request.header().clientId()))
                 .setHost(host(caller))
-                .setSessionMillis(asked.sessionTimeoutMs())
+                .setSessionMillis(data.sessionTimeoutMs())
                 .setRebalanceMillis(
-                        asked.rebalanceTimeoutMs() > 0
-                                ? asked.rebalanceTimeoutMs()
-                                : asked.sessionTimeoutMs())
+                        data.rebalanceTimeoutMs() > 0
+                                ? data.rebalanceTimeoutMs()
+                                : data.sessionTimeoutMs())
                 .build();
     }
 
@@ -215,62 +215,67 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
         return "/" + caller.address().getAddress().getHostAddress();
     }
 
-    SyncGroupResponseData sync(SyncGroupRequestData asked, Connection connection) {
-        requireUsable(asked.groupId(), connection.caller());
+    SyncGroupResponseData sync(SyncGroupRequestData request, Connection connection) {
+        requireUsable(request.groupId(), connection.caller());
         Map<String, ByteString> shares = new HashMap<>();
-        asked.assignments()
+        request.assignments()
                 .forEach(one -> shares.put(one.memberId(), ByteString.copyFrom(one.assignment())));
         CompletableFuture<SyncGroupResponseData> response =
                 coordinator.with(led -> {
-                    Optional<ClassicMembers> among = ClassicMembers.of(led, asked.groupId());
+                    Optional<ClassicMembers> among = ClassicMembers.of(led, request.groupId());
                     if (among.isPresent()) {
-                        return CompletableFuture.completedFuture(among.get().sync(asked));
+                        return CompletableFuture.completedFuture(among.get().sync(request));
                     }
                     ConsumerGroup group =
                             groupOf(
                                     led,
-                                    asked.groupId(),
-                                    asked.memberId(),
-                                    asked.groupInstanceId());
-                    requireProtocol(group, asked, led.now());
+                                    request.groupId(),
+                                    request.memberId(),
+                                    request.groupInstanceId());
+                    requireProtocol(group, request, led.now());
                     if (!shares.isEmpty()) {
                         led.requireRoom(
-                                asked.groupId(),
+                                request.groupId(),
                                 shares.values().stream().mapToLong(ByteString::size).sum(),
                                 true);
                     }
                     var share =
-                            group.sync(asked.memberId(), asked.generationId(), shares, led.now());
-                    var _ = led.save(asked.groupId(), group);
+                            group.sync(
+                                    request.memberId(), request.generationId(), shares, led.now());
+                    var _ = led.save(request.groupId(), group);
                     return share;
                 });
         return connection.await(response, Deadline.after(MAX_REBALANCE));
     }
 
-    static void requireProtocol(ConsumerGroup group, SyncGroupRequestData asked, long now) {
-        group.hear(asked.memberId(), asked.generationId(), now);
+    static void requireProtocol(ConsumerGroup group, SyncGroupRequestData request, long now) {
+        group.hear(request.memberId(), request.generationId(), now);
         Generation chosen = group.generation();
-        if ((asked.protocolType() != null && !asked.protocolType().equals(chosen.getProtocolType()))
-                || (asked.protocolName() != null
-                        && !asked.protocolName().equals(chosen.getProtocol()))) {
+        if ((request.protocolType() != null
+                        && !request.protocolType().equals(chosen.getProtocolType()))
+                || (request.protocolName() != null
+                        && !request.protocolName().equals(chosen.getProtocol()))) {
             throw Errors.INCONSISTENT_GROUP_PROTOCOL.exception(
                     "the member names another protocol than its group has chosen");
         }
     }
 
-    HeartbeatResponseData heartbeat(HeartbeatRequestData asked, Caller caller) {
-        requireUsable(asked.groupId(), caller);
+    HeartbeatResponseData heartbeat(HeartbeatRequestData request, Caller caller) {
+        requireUsable(request.groupId(), caller);
         return coordinator.with(led -> {
-            Optional<ClassicMembers> among = ClassicMembers.of(led, asked.groupId());
+            Optional<ClassicMembers> among = ClassicMembers.of(led, request.groupId());
             if (among.isPresent()) {
                 among.get()
-                        .heartbeat(asked.memberId(), asked.groupInstanceId(), asked.generationId());
+                        .heartbeat(
+                                request.memberId(),
+                                request.groupInstanceId(),
+                                request.generationId());
                 return new HeartbeatResponseData();
             }
             ConsumerGroup group =
-                    groupOf(led, asked.groupId(), asked.memberId(), asked.groupInstanceId());
-            group.heartbeat(asked.memberId(), asked.generationId(), led.now());
-            growth.check(group, asked.memberId());
+                    groupOf(led, request.groupId(), request.memberId(), request.groupInstanceId());
+            group.heartbeat(request.memberId(), request.generationId(), led.now());
+            growth.check(group, request.memberId());
             return new HeartbeatResponseData();
         });
     }
@@ -283,7 +288,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
     }
 
     // A tool asks every broker, and must not take an election for an empty list.
-    ListGroupsResponseData list(ListGroupsRequestData asked, Caller caller) {
+    ListGroupsResponseData list(ListGroupsRequestData request, Caller caller) {
         if (topics.ledGroups().isEmpty()) {
             if (KafkaErrors.ofGroup(() -> KafkaErrors.requireCurrent(topics)).isFailure()) {
                 throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
@@ -302,8 +307,8 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
                                 .filter(group ->
                                         caller.listsEverything()
                                                 || caller.seesGroup(group.groupId()))
-                                .filter(group -> passes(asked.statesFilter(), group.groupState()))
-                                .filter(group -> passes(asked.typesFilter(), group.groupType()))
+                                .filter(group -> passes(request.statesFilter(), group.groupState()))
+                                .filter(group -> passes(request.typesFilter(), group.groupType()))
                                 .toList());
     }
 
@@ -313,9 +318,9 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
     }
 
     DescribeGroupsResponseData describe(
-            DescribeGroupsRequestData asked, short version, Caller caller) {
+            DescribeGroupsRequestData request, short version, Caller caller) {
         DescribeGroupsResponseData response = new DescribeGroupsResponseData();
-        for (String name : new LinkedHashSet<>(asked.groups())) {
+        for (String name : new LinkedHashSet<>(request.groups())) {
             DescribedGroup result = new DescribedGroup().setGroupId(name);
             ApiError error =
                     KafkaErrors.ofGroup(() -> {
@@ -326,7 +331,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
                                                 .map(group -> describe(group, result))
                                                 .orElseGet(() ->
                                                         describeMissing(led, version, result)));
-                        if (asked.includeAuthorizedOperations()) {
+                        if (request.includeAuthorizedOperations()) {
                             result.setAuthorizedOperations(Operations.onGroup(caller, name));
                         }
                     });
@@ -372,10 +377,10 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
                 .setProtocolData(isStable ? now.getProtocol() : "");
     }
 
-    DeleteGroupsResponseData delete(DeleteGroupsRequestData asked, Caller caller) {
+    DeleteGroupsResponseData delete(DeleteGroupsRequestData request, Caller caller) {
         DeleteGroupsResponseData response = new DeleteGroupsResponseData();
         RequestParts parts = new RequestParts(KafkaErrors::ofGroup);
-        for (String name : new LinkedHashSet<>(asked.groupsNames())) {
+        for (String name : new LinkedHashSet<>(request.groupsNames())) {
             var result = new DeletableGroupResult().setGroupId(name);
             response.results().add(result);
             parts.add(

@@ -31,15 +31,16 @@ record OffsetFetchApi(Topics topics, Coordinator coordinator) {
     private static final short HAS_GROUP_ERROR_FROM = 2;
     private static final short HAS_GROUPS_FROM = 8;
 
-    OffsetFetchResponseData fetch(OffsetFetchRequestData asked, short version, Caller caller) {
+    OffsetFetchResponseData fetch(OffsetFetchRequestData request, short version, Caller caller) {
         if (version < HAS_GROUPS_FROM) {
-            return fetchOne(asked, version, caller);
+            return fetchOne(request, version, caller);
         }
         Map<String, Supplier<OffsetFetchResponseGroup>> groups = new LinkedHashMap<>();
-        for (OffsetFetchRequestGroup group : asked.groups()) {
+        for (OffsetFetchRequestGroup group : request.groups()) {
             groups.putIfAbsent(
                     group.groupId(),
-                    Reauthorization.onAnyThread(() -> fetch(group, asked.requireStable(), caller)));
+                    Reauthorization.onAnyThread(
+                            () -> fetch(group, request.requireStable(), caller)));
         }
         // A consumer's rejection reaches the server log only from the connection's thread.
         var parts = List.copyOf(groups.values());
@@ -66,43 +67,43 @@ record OffsetFetchApi(Topics topics, Coordinator coordinator) {
                 new OffsetFetchRequestData()
                         .setGroups(List.of(group))
                         .setRequireStable(requiresStable);
-        var asked = OffsetFetchRequest.Builder.forTopicNames(alone, false).build(version).data();
-        return new OffsetFetchResponse(fetchOne(asked, version, caller), version)
+        var request = OffsetFetchRequest.Builder.forTopicNames(alone, false).build(version).data();
+        return new OffsetFetchResponse(fetchOne(request, version, caller), version)
                 .group(group.groupId());
     }
 
-    private void requireMember(OffsetFetchRequestGroup asked, Caller caller) {
-        caller.requireToSeeGroup(asked.groupId());
-        String id = Objects.requireNonNullElse(asked.memberId(), "");
+    private void requireMember(OffsetFetchRequestGroup group, Caller caller) {
+        caller.requireToSeeGroup(group.groupId());
+        String id = Objects.requireNonNullElse(group.memberId(), "");
         var _ =
                 coordinator.with(led -> {
-                    new CommitFence(led, asked.groupId(), id, null, asked.memberEpoch())
+                    new CommitFence(led, group.groupId(), id, null, group.memberEpoch())
                             .requireMayFetch();
-                    return asked;
+                    return group;
                 });
     }
 
     // A consumer that is told of no commit starts over, so the groups and the topics must be
     // current.
     private OffsetFetchResponseData fetchOne(
-            OffsetFetchRequestData asked, short version, Caller caller) {
+            OffsetFetchRequestData request, short version, Caller caller) {
         Map<Long, Commit> commits = new HashMap<>();
         Set<Long> pending = new HashSet<>();
         Errors error =
                 KafkaErrors.ofGroup(
                                 () -> {
-                                    caller.requireToSeeGroup(asked.groupId());
+                                    caller.requireToSeeGroup(request.groupId());
                                     GroupStore store = coordinator.with(Coordinator.Term::store);
                                     CommitsApi.await(store.consensus().barrier());
-                                    if (asked.requireStable()) {
+                                    if (request.requireStable()) {
                                         pending.addAll(
                                                 topics.transactions()
-                                                        .pendingOffsets(asked.groupId()));
+                                                        .pendingOffsets(request.groupId()));
                                     }
                                     commits.putAll(
                                             store.groups()
                                                     .getOrDefault(
-                                                            asked.groupId(),
+                                                            request.groupId(),
                                                             Group.getDefaultInstance())
                                                     .getCommitsMap());
                                     KafkaErrors.requireCurrent(topics);
@@ -112,7 +113,7 @@ record OffsetFetchApi(Topics topics, Coordinator coordinator) {
         if (error != Errors.NONE && version >= HAS_GROUP_ERROR_FROM) {
             return response;
         }
-        wanted(asked, commits.keySet(), caller)
+        wanted(request, commits.keySet(), caller)
                 .forEach((topic, partitions) -> {
                     Errors own =
                             error == Errors.NONE
@@ -159,10 +160,10 @@ record OffsetFetchApi(Topics topics, Coordinator coordinator) {
 
     // Without topics, the request asks for all that have a commit.
     private Map<String, Set<Integer>> wanted(
-            OffsetFetchRequestData asked, Set<Long> committed, Caller caller) {
+            OffsetFetchRequestData request, Set<Long> committed, Caller caller) {
         Map<String, Set<Integer>> wanted = new LinkedHashMap<>();
-        if (asked.topics() != null) {
-            asked.topics()
+        if (request.topics() != null) {
+            request.topics()
                     .forEach(topic ->
                             wanted.computeIfAbsent(topic.name(), _ -> new LinkedHashSet<>())
                                     .addAll(topic.partitionIndexes()));

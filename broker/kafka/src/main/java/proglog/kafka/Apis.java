@@ -186,11 +186,11 @@ final class Apis {
                                 new IllegalArgumentException(
                                         "%s version %s is not supported; use a client for Kafka 2.1 to 4"
                                                 .formatted(request.api().name, request.version())));
-        if (isServed && body.data() instanceof ProduceRequestData asked) {
-            produce.begin(request, asked, connection);
-        } else if (isServed && body.data() instanceof FetchRequestData asked) {
-            fetch.respond(request, asked, connection);
-        } else if (body.data() instanceof ProduceRequestData asked && asked.acks() == 0) {
+        if (isServed && body.data() instanceof ProduceRequestData data) {
+            produce.begin(request, data, connection);
+        } else if (isServed && body.data() instanceof FetchRequestData data) {
+            fetch.respond(request, data, connection);
+        } else if (body.data() instanceof ProduceRequestData data && data.acks() == 0) {
             throw new IllegalArgumentException(
                     "Produce version %s is not supported, so these batches with acks=0 are lost; enable ApiVersions requests in the client"
                             .formatted(request.version()));
@@ -260,8 +260,8 @@ final class Apis {
             KafkaErrors.report(ApiError.fromThrowable(rejection));
             ApiMessage failed = body.getErrorResponse(rejection).data();
             // Kafka's coordinator repeats the member's id, which getErrorResponse leaves out.
-            return body.data() instanceof JoinGroupRequestData asked
-                    ? ((JoinGroupResponseData) failed).setMemberId(asked.memberId())
+            return body.data() instanceof JoinGroupRequestData request
+                    ? ((JoinGroupResponseData) failed).setMemberId(request.memberId())
                     : failed;
         }
     }
@@ -286,62 +286,58 @@ final class Apis {
     private ApiMessage response(
             Request request, AbstractRequest body, Connection connection, Arrival arrival) {
         Caller caller = connection.caller();
+        short version = request.version();
         return switch (body.data()) {
             case ApiVersionsRequestData _ -> withFeatures(served(arrival).response());
             case SaslHandshakeRequestData _, SaslAuthenticateRequestData _ ->
                     throw noLogin(arrival);
             case MetadataRequestData _ ->
                     metadata.describe((MetadataRequest) body, caller, arrival);
-            case FindCoordinatorRequestData asked ->
-                    metadata.findCoordinator(asked, caller, arrival);
-            case InitProducerIdRequestData asked ->
-                    asked.transactionalId() == null
-                            ? produce.newProducer(asked, caller)
-                            : transactions.init(asked, caller, Presence.on(connection));
-            case AddPartitionsToTxnRequestData asked ->
-                    transactions.addPartitions(asked, caller, Presence.on(connection));
-            case AddOffsetsToTxnRequestData asked ->
-                    transactions.addGroup(asked, caller, Presence.on(connection));
-            case TxnOffsetCommitRequestData asked ->
-                    transactionOffsets.commit(
-                            asked, request.version(), caller, Presence.on(connection));
-            case EndTxnRequestData asked ->
-                    transactions.end(asked, request.version(), caller, Presence.on(connection));
-            case ListTransactionsRequestData asked ->
-                    new TransactionAdminApi(all).list(asked, caller);
-            case DescribeTransactionsRequestData asked ->
-                    new TransactionAdminApi(all).describe(asked, caller);
-            case WriteTxnMarkersRequestData asked ->
-                    new TransactionAdminApi(all).abort(asked, caller);
-            case DeleteRecordsRequestData asked -> new DeleteRecordsApi(all).delete(asked, caller);
-            case ListOffsetsRequestData asked -> offsets.list(asked, request.version(), caller);
-            case OffsetForLeaderEpochRequestData asked -> offsets.endOfEpoch(asked, caller);
-            case JoinGroupRequestData asked -> groups.join(request, asked, connection);
-            case SyncGroupRequestData asked -> groups.sync(asked, connection);
-            case HeartbeatRequestData asked -> groups.heartbeat(asked, caller);
+            case FindCoordinatorRequestData data -> metadata.findCoordinator(data, caller, arrival);
+            case InitProducerIdRequestData data ->
+                    data.transactionalId() == null
+                            ? produce.newProducer(data, caller)
+                            : transactions.init(data, caller, Presence.on(connection));
+            case AddPartitionsToTxnRequestData data ->
+                    transactions.addPartitions(data, caller, Presence.on(connection));
+            case AddOffsetsToTxnRequestData data ->
+                    transactions.addGroup(data, caller, Presence.on(connection));
+            case TxnOffsetCommitRequestData data ->
+                    transactionOffsets.commit(data, version, caller, Presence.on(connection));
+            case EndTxnRequestData data ->
+                    transactions.end(data, version, caller, Presence.on(connection));
+            case ListTransactionsRequestData data ->
+                    new TransactionAdminApi(all).list(data, caller);
+            case DescribeTransactionsRequestData data ->
+                    new TransactionAdminApi(all).describe(data, caller);
+            case WriteTxnMarkersRequestData data ->
+                    new TransactionAdminApi(all).abort(data, caller);
+            case DeleteRecordsRequestData data -> new DeleteRecordsApi(all).delete(data, caller);
+            case ListOffsetsRequestData data -> offsets.list(data, version, caller);
+            case OffsetForLeaderEpochRequestData data -> offsets.endOfEpoch(data, caller);
+            case JoinGroupRequestData data -> groups.join(request, data, connection);
+            case SyncGroupRequestData data -> groups.sync(data, connection);
+            case HeartbeatRequestData data -> groups.heartbeat(data, caller);
             case LeaveGroupRequestData _ -> groups.leave((LeaveGroupRequest) body, caller);
-            case ConsumerGroupHeartbeatRequestData asked ->
-                    epochGroups.heartbeat(
-                            asked, request.version(), request.header().clientId(), caller);
-            case ConsumerGroupDescribeRequestData asked -> epochGroups.describe(asked, caller);
+            case ConsumerGroupHeartbeatRequestData data ->
+                    epochGroups.heartbeat(data, version, request.header().clientId(), caller);
+            case ConsumerGroupDescribeRequestData data -> epochGroups.describe(data, caller);
             case ShareGroupHeartbeatRequestData _ -> AbsentGroups.shareHeartbeat();
             case StreamsGroupHeartbeatRequestData _ -> AbsentGroups.streamsHeartbeat();
-            case ListGroupsRequestData asked -> groups.list(asked, caller);
-            case DescribeGroupsRequestData asked ->
-                    groups.describe(asked, request.version(), caller);
-            case DeleteGroupsRequestData asked -> groups.delete(asked, caller);
-            case OffsetCommitRequestData asked -> commits.commit(asked, request.version(), caller);
-            case OffsetFetchRequestData asked ->
-                    offsetFetch.fetch(asked, request.version(), caller);
-            case OffsetDeleteRequestData asked -> commits.delete(asked, caller);
-            case CreateTopicsRequestData asked -> topics.create(asked, caller);
-            case CreatePartitionsRequestData asked -> topics.grow(asked, caller);
-            case DeleteTopicsRequestData asked -> topics.delete(asked, caller);
-            case DescribeConfigsRequestData asked -> configs.describe(asked, caller);
+            case ListGroupsRequestData data -> groups.list(data, caller);
+            case DescribeGroupsRequestData data -> groups.describe(data, version, caller);
+            case DeleteGroupsRequestData data -> groups.delete(data, caller);
+            case OffsetCommitRequestData data -> commits.commit(data, version, caller);
+            case OffsetFetchRequestData data -> offsetFetch.fetch(data, version, caller);
+            case OffsetDeleteRequestData data -> commits.delete(data, caller);
+            case CreateTopicsRequestData data -> topics.create(data, caller);
+            case CreatePartitionsRequestData data -> topics.grow(data, caller);
+            case DeleteTopicsRequestData data -> topics.delete(data, caller);
+            case DescribeConfigsRequestData data -> configs.describe(data, caller);
             case ListConfigResourcesRequestData _ ->
                     configs.list((ListConfigResourcesRequest) body, caller);
-            case AlterConfigsRequestData asked -> configs.replace(asked, caller);
-            case IncrementalAlterConfigsRequestData asked -> configs.alter(asked, caller);
+            case AlterConfigsRequestData data -> configs.replace(data, caller);
+            case IncrementalAlterConfigsRequestData data -> configs.alter(data, caller);
             default -> admin.response(body, caller, arrival);
         };
     }

@@ -11,8 +11,8 @@ record DevRequests(RequestHandler apis) implements RequestHandler {
     @Override
     public void handle(Request request, Connection connection) {
         if (request.body().map(AbstractRequest::data).orElse(null)
-                instanceof CreateTopicsRequestData asked) {
-            asked.topics().stream()
+                instanceof CreateTopicsRequestData data) {
+            data.topics().stream()
                     .filter(topic -> topic.replicationFactor() > 1)
                     .forEach(topic -> topic.setReplicationFactor((short) 1));
         }

@@ -235,10 +235,10 @@ final class Login extends ChannelInboundHandlerAdapter {
             return;
         }
         AbstractRequest body = request.body().orElseThrow();
-        if (exchange == null && body.data() instanceof SaslHandshakeRequestData asked) {
-            begin(request, asked.mechanism());
-        } else if (exchange != null && body.data() instanceof SaslAuthenticateRequestData asked) {
-            evaluate(exchange, asked.authBytes(), Optional.of(request));
+        if (exchange == null && body.data() instanceof SaslHandshakeRequestData data) {
+            begin(request, data.mechanism());
+        } else if (exchange != null && body.data() instanceof SaslAuthenticateRequestData data) {
+            evaluate(exchange, data.authBytes(), Optional.of(request));
         } else {
             ApiMessage error = body.getErrorResponse(Errors.ILLEGAL_SASL_STATE.exception()).data();
             fail(

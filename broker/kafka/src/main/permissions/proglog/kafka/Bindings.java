@@ -48,23 +48,23 @@ final class Bindings {
                                         : AclPermissionType.ALLOW)));
     }
 
-    /// The rule that means what `asked` does. Rejects what Kafka rejects.
-    static RuleEntry rule(AclCreation asked) {
-        PatternType pattern = PatternType.fromCode(asked.resourcePatternType());
-        boolean allows = asked.permissionType() == AclPermissionType.ALLOW.code();
+    /// The rule that means what `creation` does. Rejects what Kafka rejects.
+    static RuleEntry rule(AclCreation creation) {
+        PatternType pattern = PatternType.fromCode(creation.resourcePatternType());
+        boolean allows = creation.permissionType() == AclPermissionType.ALLOW.code();
         if (!pattern.isSpecific()
-                || (!allows && asked.permissionType() != AclPermissionType.DENY.code())) {
+                || (!allows && creation.permissionType() != AclPermissionType.DENY.code())) {
             throw Errors.INVALID_REQUEST.exception(
                     "a binding must be LITERAL or PREFIXED, and ALLOW or DENY");
         }
-        String host = asked.host().isEmpty() ? NO_HOST : asked.host();
+        String host = creation.host().isEmpty() ? NO_HOST : creation.host();
         RuleEntry rule =
                 RuleEntry.newBuilder()
-                        .setPrincipal(asked.principal())
-                        .setResourceValue(ResourceType.fromCode(asked.resourceType()).code())
-                        .setName(asked.resourceName())
+                        .setPrincipal(creation.principal())
+                        .setResourceValue(ResourceType.fromCode(creation.resourceType()).code())
+                        .setName(creation.resourceName())
                         .setIsPrefix(pattern == PatternType.PREFIXED)
-                        .setOperationValue(asked.operation())
+                        .setOperationValue(creation.operation())
                         .setDenies(!allows)
                         .setHost(host.equals(ANY_HOST) ? "" : host)
                         .build();

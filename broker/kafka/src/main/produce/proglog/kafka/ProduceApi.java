@@ -70,11 +70,11 @@ final class ProduceApi {
 
     /// Starts the appends, and queues the remaining work as steps of `connection`. The steps must
     /// not refer to the request, whose share of the memory is released before the commit.
-    void begin(Request request, ProduceRequestData asked, Connection connection) {
+    void begin(Request request, ProduceRequestData data, Connection connection) {
         ProduceResponseData response = new ProduceResponseData();
         FaultyRecords faulty = new FaultyRecords();
-        Enlistment enlistment = new Enlistment(topics, asked, request.version(), connection);
-        for (TopicProduceData topic : asked.topicData()) {
+        Enlistment enlistment = new Enlistment(topics, data, request.version(), connection);
+        for (TopicProduceData topic : data.topicData()) {
             String name = topic.name();
             TopicProduceResponse ofTopic = new TopicProduceResponse().setName(name);
             response.responses().add(ofTopic);
@@ -88,13 +88,13 @@ final class ProduceApi {
                 ofTopic.partitionResponses().add(result.response());
                 var _ =
                         result.attempt(() -> {
-                            check(asked);
+                            check(data);
                             connection.caller().requireOnTopic(name, Action.PRODUCE);
                             LogState partition =
                                     topics.partition(name, sent.index())
                                             .orElseThrow(() -> KafkaErrors.unknown(topics));
                             Partition led = led(partition);
-                            Append append = new Append(partition, led, asked, connection, result);
+                            Append append = new Append(partition, led, data, connection, result);
                             var _ =
                                     result.attempt(
                                             led,
@@ -108,7 +108,7 @@ final class ProduceApi {
                         });
             }
         }
-        boolean wantsResponse = asked.acks() != 0;
+        boolean wantsResponse = data.acks() != 0;
         Request header = new Request(request.header(), Optional.empty());
         connection.later(() -> {
             if (wantsResponse) {
@@ -128,9 +128,9 @@ final class ProduceApi {
         return led.orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
     }
 
-    private static void check(ProduceRequestData asked) {
+    private static void check(ProduceRequestData request) {
 
-        if (Math.abs(asked.acks()) > 1) {
+        if (Math.abs(request.acks()) > 1) {
             throw Errors.INVALID_REQUIRED_ACKS.exception("set acks to all, 1 or 0");
         }
     }
@@ -152,18 +152,18 @@ final class ProduceApi {
         Append(
                 LogState state,
                 Partition partition,
-                ProduceRequestData asked,
+                ProduceRequestData request,
                 Connection connection,
                 ProduceResult result) {
             this.strict =
                     Optional.of(new MinInSync(topics, state, partition))
-                            .filter(min -> asked.acks() == -1 && min.exceedsMajority());
+                            .filter(min -> request.acks() == -1 && min.exceedsMajority());
             this.state = state;
             this.partition = partition;
             this.usesAppendTime = partition.usesAppendTime();
             this.backlog = backlogs.computeIfAbsent(partition, _ -> new Backlog());
-            this.timeout = Duration.ofMillis(Math.max(asked.timeoutMs(), MIN_TIMEOUT.toMillis()));
-            this.stuck = asked.acks() == 0 ? STUCK_WITHOUT_ACKS : STUCK;
+            this.timeout = Duration.ofMillis(Math.max(request.timeoutMs(), MIN_TIMEOUT.toMillis()));
+            this.stuck = request.acks() == 0 ? STUCK_WITHOUT_ACKS : STUCK;
             this.connection = connection;
             this.result = result;
         }

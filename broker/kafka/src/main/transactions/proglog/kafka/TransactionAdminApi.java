@@ -52,13 +52,13 @@ record TransactionAdminApi(Topics topics) {
         return state.getBeganMillis() == 0 ? -1 : state.getBeganMillis();
     }
 
-    ListTransactionsResponseData list(ListTransactionsRequestData asked, Caller caller) {
+    ListTransactionsResponseData list(ListTransactionsRequestData request, Caller caller) {
         var response = new ListTransactionsResponseData();
         ApiError error =
                 TransactionErrors.of(() -> {
-                    Predicate<TransactionState> isWanted = filter(asked);
+                    Predicate<TransactionState> isWanted = filter(request);
                     response.setUnknownStateFilters(
-                                    asked.stateFilters().stream()
+                                    request.stateFilters().stream()
                                             .filter(state -> !STATES.contains(state))
                                             .distinct()
                                             .toList())
@@ -79,31 +79,31 @@ record TransactionAdminApi(Topics topics) {
         return response.setErrorCode(error.error().code());
     }
 
-    private static Predicate<TransactionState> filter(ListTransactionsRequestData asked) {
-        Set<String> states = new HashSet<>(asked.stateFilters());
-        Set<Long> producers = new HashSet<>(asked.producerIdFilters());
-        Predicate<String> matches = pattern(asked);
+    private static Predicate<TransactionState> filter(ListTransactionsRequestData request) {
+        Set<String> states = new HashSet<>(request.stateFilters());
+        Set<Long> producers = new HashSet<>(request.producerIdFilters());
+        Predicate<String> matches = pattern(request);
         long now = System.currentTimeMillis();
         return state ->
                 (states.isEmpty() || states.contains(name(state)))
                         && (producers.isEmpty() || producers.contains(state.getProducer().getId()))
-                        && (asked.durationFilter() < 0
-                                || now - began(state) > asked.durationFilter())
+                        && (request.durationFilter() < 0
+                                || now - began(state) > request.durationFilter())
                         && matches.test(state.getId());
     }
 
-    private static Predicate<String> pattern(ListTransactionsRequestData asked) {
-        String pattern = asked.transactionalIdPattern();
+    private static Predicate<String> pattern(ListTransactionsRequestData request) {
+        String pattern = request.transactionalIdPattern();
         return pattern == null || pattern.isEmpty()
                 ? _ -> true
                 : ClientPattern.compile(pattern)::matches;
     }
 
     DescribeTransactionsResponseData describe(
-            DescribeTransactionsRequestData asked, Caller caller) {
+            DescribeTransactionsRequestData request, Caller caller) {
         var response = new DescribeTransactionsResponseData();
         RequestParts parts = new RequestParts(TransactionErrors::of);
-        for (String id : asked.transactionalIds().stream().distinct().toList()) {
+        for (String id : request.transactionalIds().stream().distinct().toList()) {
             var result =
                     new DescribeTransactionsResponseData.TransactionState().setTransactionalId(id);
             parts.add(
@@ -155,13 +155,13 @@ record TransactionAdminApi(Topics topics) {
 
     /// Serves `WriteTxnMarkers`. Kafka would abort the transaction in the named partition only,
     /// which tears it. Here the coordinator aborts it in all.
-    WriteTxnMarkersResponseData abort(WriteTxnMarkersRequestData asked, Caller caller) {
+    WriteTxnMarkersResponseData abort(WriteTxnMarkersRequestData request, Caller caller) {
         if (!caller.mayOnCluster(Operation.OPERATION_CLUSTER_ACTION)) {
             caller.requireToMoveSome();
         }
         var response = new WriteTxnMarkersResponseData();
         RequestParts parts = new RequestParts(KafkaErrors::ofPartition);
-        for (WritableTxnMarker marker : asked.markers()) {
+        for (WritableTxnMarker marker : request.markers()) {
             var ofMarker = new WritableTxnMarkerResult().setProducerId(marker.producerId());
             response.markers().add(ofMarker);
             for (var topic : marker.topics()) {

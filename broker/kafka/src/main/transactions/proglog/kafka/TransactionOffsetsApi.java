@@ -25,18 +25,18 @@ record TransactionOffsetsApi(
     private static final short ADDS_FROM = 5; // KIP-890
 
     TxnOffsetCommitResponseData commit(
-            TxnOffsetCommitRequestData asked, short version, Caller caller, Presence presence) {
-        TransactionsApi.require(asked.transactionalId(), caller);
-        GroupsApi.requireForCommits(asked.groupId(), caller);
-        asked.topics()
+            TxnOffsetCommitRequestData request, short version, Caller caller, Presence presence) {
+        TransactionsApi.require(request.transactionalId(), caller);
+        GroupsApi.requireForCommits(request.groupId(), caller);
+        request.topics()
                 .forEach(topic ->
                         commits.learnOf(
                                 topic.name(),
                                 topic.partitions().stream().mapToInt(one -> one.partitionIndex())));
         var response = new TxnOffsetCommitResponseData();
-        Group.Builder change = Group.newBuilder().setName(asked.groupId());
+        Group.Builder change = Group.newBuilder().setName(request.groupId());
         List<TxnOffsetCommitResponsePartition> valid = new ArrayList<>();
-        for (var topic : asked.topics()) {
+        for (var topic : request.topics()) {
             var ofTopic = new TxnOffsetCommitResponseTopic().setName(topic.name());
             response.topics().add(ofTopic);
             for (var partition : topic.partitions()) {
@@ -61,13 +61,13 @@ record TransactionOffsetsApi(
         if (!valid.isEmpty()) {
             var sent =
                     new LateRequests.Sent(
-                            asked.transactionalId(), producer(asked), asked, presence);
+                            request.transactionalId(), producer(request), request, presence);
             ApiError error =
                     TransactionErrors.of(() ->
                             late.ifTimely(
                                     LateRequests.Step.OFFSETS,
                                     sent,
-                                    () -> store(asked, version, change)));
+                                    () -> store(request, version, change)));
             boolean isAbortable = error.is(Errors.INVALID_TXN_STATE);
             Errors outcome = isAbortable ? Errors.TRANSACTION_ABORTABLE : error.error();
             valid.forEach(result -> result.setErrorCode(outcome.code()));
@@ -75,16 +75,19 @@ record TransactionOffsetsApi(
         return response;
     }
 
-    private static ProducerEpoch producer(TxnOffsetCommitRequestData asked) {
-        return TransactionErrors.producer(asked.producerId(), asked.producerEpoch());
+    private static ProducerEpoch producer(TxnOffsetCommitRequestData request) {
+        return TransactionErrors.producer(request.producerId(), request.producerEpoch());
     }
 
-    private void store(TxnOffsetCommitRequestData asked, short version, Group.Builder change) {
+    private void store(TxnOffsetCommitRequestData request, short version, Group.Builder change) {
         Group offsets =
                 coordinator.with(led -> {
-                    LongToIntFunction epochs = requireMember(led, asked, change);
+                    LongToIntFunction epochs = requireMember(led, request, change);
                     CommitsApi.requireRoom(
-                            led, led.stored(asked.groupId()), change, asked.generationId() >= 0);
+                            led,
+                            led.stored(request.groupId()),
+                            change,
+                            request.generationId() >= 0);
                     Map.copyOf(change.getCommitsMap())
                             .forEach((id, commit) ->
                                     change.putCommits(
@@ -97,25 +100,25 @@ record TransactionOffsetsApi(
         var _ =
                 topics.transactions()
                         .commitOffsets(
-                                asked.transactionalId(),
-                                producer(asked),
+                                request.transactionalId(),
+                                producer(request),
                                 offsets,
                                 version >= ADDS_FROM,
                                 propose ->
                                         coordinator.with(led -> {
-                                            var _ = requireMember(led, asked, change);
+                                            var _ = requireMember(led, request, change);
                                             return propose.get();
                                         }),
                                 TransactionsApi.deadline());
     }
 
     private static LongToIntFunction requireMember(
-            Coordinator.Term led, TxnOffsetCommitRequestData asked, Group.Builder change) {
+            Coordinator.Term led, TxnOffsetCommitRequestData request, Group.Builder change) {
         return led.requireMayCommitInTransaction(
-                asked.groupId(),
-                asked.memberId(),
-                asked.groupInstanceId(),
-                asked.generationId(),
+                request.groupId(),
+                request.memberId(),
+                request.groupInstanceId(),
+                request.generationId(),
                 change.getCommitsMap().keySet());
     }
 }

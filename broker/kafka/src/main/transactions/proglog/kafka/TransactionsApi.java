@@ -47,32 +47,33 @@ record TransactionsApi(Topics topics, LateRequests late) {
     }
 
     InitProducerIdResponseData init(
-            InitProducerIdRequestData asked, Caller caller, Presence presence) {
+            InitProducerIdRequestData request, Caller caller, Presence presence) {
         var response =
                 new InitProducerIdResponseData().setProducerId(-1).setProducerEpoch((short) -1);
-        ApiError error = TransactionErrors.of(() -> init(asked, caller, presence, response));
+        ApiError error = TransactionErrors.of(() -> init(request, caller, presence, response));
         return response.setErrorCode(error.error().code());
     }
 
     private void init(
-            InitProducerIdRequestData asked,
+            InitProducerIdRequestData request,
             Caller caller,
             Presence presence,
             InitProducerIdResponseData response) {
-        String id = asked.transactionalId();
+        String id = request.transactionalId();
         require(id, caller);
-        if ((asked.producerId() == -1) != (asked.producerEpoch() == -1)) {
+        if ((request.producerId() == -1) != (request.producerEpoch() == -1)) {
             throw Errors.INVALID_REQUEST.exception("only one of producer id and epoch is set");
         }
-        ProducerEpoch named = TransactionErrors.producer(asked.producerId(), asked.producerEpoch());
+        ProducerEpoch named =
+                TransactionErrors.producer(request.producerId(), request.producerEpoch());
         Optional<ProducerEpoch> present = Optional.of(named).filter(one -> one.getId() != -1);
         late.ifTimely(
                 present.isPresent() ? Step.BUMP : Step.START,
-                new Sent(id, named, asked, presence),
+                new Sent(id, named, request, presence),
                 () -> {
                     ProducerEpoch producer =
                             topics.transactions()
-                                    .init(id, asked.transactionTimeoutMs(), present, deadline());
+                                    .init(id, request.transactionTimeoutMs(), present, deadline());
                     response.setProducerId(producer.getId())
                             .setProducerEpoch((short) producer.getEpoch());
                 });
@@ -80,13 +81,13 @@ record TransactionsApi(Topics topics, LateRequests late) {
 
     /// Adds all partitions or none.
     AddPartitionsToTxnResponseData addPartitions(
-            AddPartitionsToTxnRequestData asked, Caller caller, Presence presence) {
-        String id = asked.v3AndBelowTransactionalId();
+            AddPartitionsToTxnRequestData request, Caller caller, Presence presence) {
+        String id = request.v3AndBelowTransactionalId();
         require(id, caller);
         var response = new AddPartitionsToTxnResponseData();
         List<LogState> partitions = new ArrayList<>();
         List<AddPartitionsToTxnPartitionResult> valid = new ArrayList<>();
-        if (asked.v3AndBelowTopics().stream()
+        if (request.v3AndBelowTopics().stream()
                 .anyMatch(topic ->
                         topic.partitions().stream()
                                 .anyMatch(index ->
@@ -94,7 +95,7 @@ record TransactionsApi(Topics topics, LateRequests late) {
             var _ = KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH)));
         }
         boolean areAllValid = true;
-        for (var topic : asked.v3AndBelowTopics()) {
+        for (var topic : request.v3AndBelowTopics()) {
             var ofTopic = new AddPartitionsToTxnTopicResult().setName(topic.name());
             response.resultsByTopicV3AndBelow().add(ofTopic);
             for (int index : topic.partitions()) {
@@ -114,8 +115,8 @@ record TransactionsApi(Topics topics, LateRequests late) {
         }
         ProducerEpoch producer =
                 TransactionErrors.producer(
-                        asked.v3AndBelowProducerId(), asked.v3AndBelowProducerEpoch());
-        Sent sent = new Sent(id, producer, asked, presence);
+                        request.v3AndBelowProducerId(), request.v3AndBelowProducerEpoch());
+        Sent sent = new Sent(id, producer, request, presence);
         Runnable add = () -> topics.transactions().add(id, producer, partitions, deadline());
         Errors error =
                 areAllValid
@@ -126,11 +127,11 @@ record TransactionsApi(Topics topics, LateRequests late) {
     }
 
     AddOffsetsToTxnResponseData addGroup(
-            AddOffsetsToTxnRequestData asked, Caller caller, Presence presence) {
-        String id = asked.transactionalId();
+            AddOffsetsToTxnRequestData request, Caller caller, Presence presence) {
+        String id = request.transactionalId();
         ProducerEpoch producer =
-                TransactionErrors.producer(asked.producerId(), asked.producerEpoch());
-        Group group = Group.newBuilder().setName(asked.groupId()).build();
+                TransactionErrors.producer(request.producerId(), request.producerEpoch());
+        Group group = Group.newBuilder().setName(request.groupId()).build();
         Runnable add =
                 () ->
                         topics.transactions()
@@ -139,19 +140,19 @@ record TransactionsApi(Topics topics, LateRequests late) {
         ApiError error =
                 TransactionErrors.of(() -> {
                     require(id, caller);
-                    GroupsApi.requireForCommits(asked.groupId(), caller);
-                    late.ifTimely(Step.ADD, new Sent(id, producer, asked, presence), add);
+                    GroupsApi.requireForCommits(request.groupId(), caller);
+                    late.ifTimely(Step.ADD, new Sent(id, producer, request, presence), add);
                 });
         return new AddOffsetsToTxnResponseData().setErrorCode(error.error().code());
     }
 
     /// Responds once a majority has the decision. The partitions get their markers after that.
     EndTxnResponseData end(
-            EndTxnRequestData asked, short version, Caller caller, Presence presence) {
+            EndTxnRequestData request, short version, Caller caller, Presence presence) {
         var response = new EndTxnResponseData();
-        String id = asked.transactionalId();
+        String id = request.transactionalId();
         ProducerEpoch producer =
-                TransactionErrors.producer(asked.producerId(), asked.producerEpoch());
+                TransactionErrors.producer(request.producerId(), request.producerEpoch());
         boolean supportsEpochBump = version >= BUMPS_FROM;
         Runnable end =
                 () -> {
@@ -160,7 +161,7 @@ record TransactionsApi(Topics topics, LateRequests late) {
                                     .end(
                                             id,
                                             producer,
-                                            asked.committed(),
+                                            request.committed(),
                                             supportsEpochBump,
                                             deadline());
                     response.setProducerId(next.getId()).setProducerEpoch((short) next.getEpoch());
@@ -172,8 +173,8 @@ record TransactionsApi(Topics topics, LateRequests late) {
                         end.run();
                     } else {
                         late.ifTimely(
-                                asked.committed() ? Step.COMMIT : Step.ABORT,
-                                new Sent(id, producer, asked, presence),
+                                request.committed() ? Step.COMMIT : Step.ABORT,
+                                new Sent(id, producer, request, presence),
                                 end);
                     }
                 });

@@ -33,39 +33,39 @@ final class Explanation {
 
     // Without a host in `line`, the request comes from one that no rule names.
     private Explanation(
-            ClusterAcl acl, String node, RuleLine line, List<RuleEntry> asked, String name) {
+            ClusterAcl acl, String node, RuleLine line, List<RuleEntry> query, String name) {
         Principal principal = Principal.typed(line.getPrincipal());
         this.origin =
-                new Origin(Rule.address(asked.getFirst().getHost()), principal.certificate(), true);
+                new Origin(Rule.address(query.getFirst().getHost()), principal.certificate(), true);
         this.acl = acl.from(origin);
         this.node = node;
         this.subject = new Subject(principal.name());
-        this.resource = asked.getFirst().getResource();
+        this.resource = query.getFirst().getResource();
         this.name = name;
-        this.operations = asked.stream().map(RuleEntry::getOperation).toList();
+        this.operations = query.stream().map(RuleEntry::getOperation).toList();
     }
 
     /// Of the request that `line` describes, by the stored rules and the policy file of `node`.
     static Explanation ofRequest(ClusterAcl acl, String node, RuleLine line) {
-        List<RuleEntry> asked = RuleLines.parse(line);
-        if (asked.getFirst().getIsPrefix() || asked.getFirst().getDenies()) {
+        List<RuleEntry> query = RuleLines.parse(line);
+        if (query.getFirst().getIsPrefix() || query.getFirst().getDenies()) {
             throw new IllegalArgumentException(
                     "a request has no prefix and is no denial: ask about one name, or about all, as"
                             + " in logs/*");
         }
-        return new Explanation(acl, node, line, asked, asked.getFirst().getName());
+        return new Explanation(acl, node, line, query, query.getFirst().getName());
     }
 
     /// Of a request that the rule `line` matches, for a name that no narrower rule has.
     static Explanation ofRule(ClusterAcl acl, String node, RuleLine line) {
-        List<RuleEntry> asked = RuleLines.parse(line);
-        RuleEntry first = asked.getFirst();
+        List<RuleEntry> query = RuleLines.parse(line);
+        RuleEntry first = query.getFirst();
         String prefix = Permission.isWildcard(first) ? "" : first.getName();
         return new Explanation(
                 acl,
                 node,
                 line,
-                asked,
+                query,
                 prefix + (prefix.isEmpty() || first.getIsPrefix() ? ClusterAcl.OTHER : ""));
     }
 

@@ -142,15 +142,15 @@ record Permission(Resource resource, String object, Action action, List<Operatio
         return object.endsWith("/");
     }
 
-    boolean covers(String asked) {
+    boolean covers(String requested) {
         return hasNames()
-                ? asked.startsWith(object) && !asked.equals(Authorizer.ACCESS)
-                : asked.equals(object);
+                ? requested.startsWith(object) && !requested.equals(Authorizer.ACCESS)
+                : requested.equals(object);
     }
 
-    /// The name of the resource in `asked`, which this permission covers.
-    String name(String asked) {
-        return hasNames() ? asked.substring(object.length()) : CLUSTER_NAME;
+    /// The name of the resource in `requested`, which this permission covers.
+    String name(String requested) {
+        return hasNames() ? requested.substring(object.length()) : CLUSTER_NAME;
     }
 
     String object(String name) {

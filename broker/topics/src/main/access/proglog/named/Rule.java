@@ -59,13 +59,14 @@ record Rule(RuleEntry entry, Principal principal, Optional<InetAddress> host) {
     }
 
     /// As in Kafka, a denial implies nothing.
-    boolean covers(Operation asked) {
+    boolean covers(Operation requested) {
         Operation own = entry.getOperation();
-        if (own == asked || own == OPERATION_ALL) {
+        if (own == requested || own == OPERATION_ALL) {
             return true;
         }
         return !entry.getDenies()
-                && ((asked == OPERATION_DESCRIBE && IMPLYING_DESCRIBE.contains(own))
-                        || (asked == OPERATION_DESCRIBE_CONFIGS && own == OPERATION_ALTER_CONFIGS));
+                && ((requested == OPERATION_DESCRIBE && IMPLYING_DESCRIBE.contains(own))
+                        || (requested == OPERATION_DESCRIBE_CONFIGS
+                                && own == OPERATION_ALTER_CONFIGS));
     }
 }

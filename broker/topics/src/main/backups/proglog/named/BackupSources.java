@@ -155,8 +155,8 @@ final class BackupSources implements MomentSearch.Cluster {
                             () -> round.failures().put(log, "no replica is up"));
         }
         Map<String, CompletableFuture<PinResponse>> calls = new HashMap<>();
-        requests.forEach((name, asked) -> {
-            PinRequest request = asked.setBackup(backup).setWaitMillis(wait.toMillis()).build();
+        requests.forEach((name, requested) -> {
+            PinRequest request = requested.setBackup(backup).setWaitMillis(wait.toMillis()).build();
             calls.put(
                     name,
                     begin(() ->
@@ -167,10 +167,10 @@ final class BackupSources implements MomentSearch.Cluster {
                                     other -> other.pin(request))));
         });
         Deadline responses = Deadline.after(wait.plus(WAY_BACK));
-        requests.forEach((name, asked) ->
+        requests.forEach((name, requested) ->
                 collect(
                         name,
-                        asked.getLogsMap(),
+                        requested.getLogsMap(),
                         () -> responses.await(Objects.requireNonNull(calls.get(name))),
                         round));
         if (!isHeld) { // the end of a hold says nothing against a replica
@@ -183,7 +183,7 @@ final class BackupSources implements MomentSearch.Cluster {
     }
 
     private void collect(
-            String name, Map<Long, Integer> asked, Supplier<PinResponse> call, Round round) {
+            String name, Map<Long, Integer> requested, Supplier<PinResponse> call, Round round) {
         try {
             PinResponse response = call.get();
             round.failures().putAll(response.getFailuresMap());
@@ -197,7 +197,7 @@ final class BackupSources implements MomentSearch.Cluster {
                     failure instanceof OutcomeUnknownException
                             ? "node '%s' does not respond".formatted(name)
                             : String.valueOf(failure.getMessage());
-            asked.keySet().forEach(log -> round.failures().put(log, reason));
+            requested.keySet().forEach(log -> round.failures().put(log, reason));
         }
     }
 

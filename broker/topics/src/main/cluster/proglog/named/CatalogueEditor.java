@@ -105,36 +105,40 @@ record CatalogueEditor(
     /// @param wanted what the partition should be in a catalogue; empty if there is none. It may
     ///   throw
     Optional<LogState> edit(
-            String name, Function<CatalogueState, Optional<LogState>> wanted, Deadline asked) {
+            String name, Function<CatalogueState, Optional<LogState>> wanted, Deadline ofCaller) {
         UnaryOperator<CatalogueState> whole =
                 all ->
                         wanted.apply(all)
                                 .map(partition -> all.toBuilder().putLogs(name, partition).build())
                                 .orElse(all);
-        return Optional.ofNullable(edit(name, whole, false, asked).getLogsMap().get(name));
+        return Optional.ofNullable(edit(name, whole, false, ofCaller).getLogsMap().get(name));
     }
 
     /// Edits any partitions of `topic`. No other such change comes between the catalogue that
     /// `wanted` sees and the one that it returns.
-    CatalogueState editTopic(String topic, UnaryOperator<CatalogueState> wanted, Deadline asked) {
-        return edit(topic, wanted, true, asked);
+    CatalogueState editTopic(
+            String topic, UnaryOperator<CatalogueState> wanted, Deadline ofCaller) {
+        return edit(topic, wanted, true, ofCaller);
     }
 
     private CatalogueState edit(
-            String name, UnaryOperator<CatalogueState> wanted, boolean isOfTopic, Deadline asked) {
+            String name,
+            UnaryOperator<CatalogueState> wanted,
+            boolean isOfTopic,
+            Deadline ofCaller) {
         return converge(
                 "'%s'".formatted(name),
                 all ->
                         Optional.of(change(all, wanted.apply(all), isOfTopic))
                                 .filter(Catalogue::isAboutPartitions),
-                asked);
+                ofCaller);
     }
 
     /// Proposes what `missing` finds missing in the current catalogue, until that is nothing. Each
     /// proposal needs the thread's [Mandate], which the change itself may end.
     CatalogueState converge(
-            String what, Function<CatalogueState, Optional<Change>> missing, Deadline asked) {
-        Deadline deadline = asked.atMost(PATIENCE);
+            String what, Function<CatalogueState, Optional<Change>> missing, Deadline ofCaller) {
+        Deadline deadline = ofCaller.atMost(PATIENCE);
         boolean mayHaveChanged = false;
         boolean hasApplied = false; // this node has just applied its own proposal
         while (true) {

@@ -53,10 +53,10 @@ final class ReportJournal {
         }
     }
 
-    /// Adds the replicas that have changed since the version of `asked`, or else all.
-    synchronized void addTo(NodeReport.Builder report, ReportRequest asked) {
-        boolean isPartial = asked.getEpoch() == epoch && asked.getVersion() >= forgotten;
-        long since = isPartial ? asked.getVersion() : 0;
+    /// Adds the replicas that have changed since the version of `request`, or else all.
+    synchronized void addTo(NodeReport.Builder report, ReportRequest request) {
+        boolean isPartial = request.getEpoch() == epoch && request.getVersion() >= forgotten;
+        long since = isPartial ? request.getVersion() : 0;
         report.setEpoch(epoch).setVersion(version).setIsPartial(isPartial);
         for (Map.Entry<String, Entry> entry : entries.reversed().entrySet()) {
             if (entry.getValue().version() <= since) {

@@ -124,7 +124,7 @@ public final class NamedLogs implements AutoCloseable {
                         defaultLog.consensus(),
                         nodes,
                         config.electionTimeout().multipliedBy(2),
-                        asked -> routes().reconciler().report(asked));
+                        request -> routes().reconciler().report(request));
         reports.commonConfig().dateBy(config.directory());
         DiskSpace disk = DiskSpace.of(config.directory());
         admission.heed(disk);

@@ -10,13 +10,13 @@ import proglog.named.v1.LogState;
 /// Chooses the founders of new partitions, which are their initial voters.
 record Founding(Placement placement) {
 
-    /// Chooses the founders of one of `asked` new partitions, of which `placed` have their
+    /// Chooses the founders of one of `requested` new partitions, of which `placed` have their
     /// founders.
-    LogState of(LogState partition, int placed, int asked) {
+    LogState of(LogState partition, int placed, int requested) {
         int wanted = Math.min(Assignments.REPLICATION_FACTOR, placement.nodes().size());
         if (placement.withRoom(partition).count() < wanted || wanted == 0) {
             placement.nodes().forEach(node -> placement.requireToRead(node.name(), partition));
-            throw noRoom(partition, placed, asked);
+            throw noRoom(partition, placed, requested);
         }
         LogState.Builder founded = partition.toBuilder();
         while (founded.getCopiesCount() < wanted) {
@@ -34,7 +34,7 @@ record Founding(Placement placement) {
         return placement.withBestLeader(founded.build());
     }
 
-    private RuntimeException noRoom(LogState partition, int placed, int asked) {
+    private RuntimeException noRoom(LogState partition, int placed, int requested) {
         String full =
                 placement.nodes().stream()
                         .map(ClusterNode::name)
@@ -44,9 +44,10 @@ record Founding(Placement placement) {
         return Rejection.noRoom(
                 "%s: max-log-copies limits the replicas to %s; %s%s"
                         .formatted(
-                                asked == 1
+                                requested == 1
                                         ? "there is no room for another partition"
-                                        : "only %s of %s partitions fit".formatted(placed, asked),
+                                        : "only %s of %s partitions fit"
+                                                .formatted(placed, requested),
                                 full,
                                 placed > 0 ? "ask for at most %s, ".formatted(placed) : "",
                                 Advice.forRoom(placement.nodes())));

@@ -95,30 +95,30 @@ final class OwnReport {
         isStopping = true;
     }
 
-    NodeReport report(ReportRequest asked) {
+    NodeReport report(ReportRequest request) {
         NodeReport.Builder report = aboutNode();
-        if (asked.getIsDetailed()) {
+        if (request.getIsDetailed()) {
             report.setSpareBytes(node.disk().spare());
             report.addAllUsersOfFile(node.reports().commonConfig().usersOfFile());
-            addDetails(report, asked);
+            addDetails(report, request);
             return report.build();
         }
         if (fresh.hasPassed()) {
             fresh = Deadline.after(FRESH);
             node.agenda().awake().forEach(id -> refresh(brief, id, false));
         }
-        brief.addTo(report, asked);
+        brief.addTo(report, request);
         return report.build();
     }
 
     // A second caller must not pass the replicas that the first is still asking.
-    private synchronized void addDetails(NodeReport.Builder report, ReportRequest asked) {
+    private synchronized void addDetails(NodeReport.Builder report, ReportRequest request) {
         staleDetails.addAll(node.agenda().awake());
         for (long id : List.copyOf(staleDetails)) {
             staleDetails.remove(id);
             refresh(detailed, id, true);
         }
-        detailed.addTo(report, asked);
+        detailed.addTo(report, request);
     }
 
     private NodeReport.Builder aboutNode() {

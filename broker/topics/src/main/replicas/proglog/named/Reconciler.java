@@ -251,8 +251,8 @@ final class Reconciler {
         return isCurrent;
     }
 
-    NodeReport report(ReportRequest asked) {
-        return report.report(asked);
+    NodeReport report(ReportRequest request) {
+        return report.report(request);
     }
 
     /// Transfers the leadership of the partitions, first of those in use, and does not take it

@@ -122,7 +122,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     "'%s' is a partition, and inherits the settings of its topic: leave the settings out"
                             .formatted(call.name()));
         }
-        TopicCreation asked =
+        TopicCreation creation =
                 new TopicCreation(
                         PartitionNames.topic(call.name()),
                         index,
@@ -133,7 +133,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                         TopicSettings.merge(request.getRetention(), request.getSettingsMap()),
                         false);
         List<LogState> partition =
-                changes.batch(deadline).create(asked).get().subList(index, asked.to());
+                changes.batch(deadline).create(creation).get().subList(index, creation.to());
         if (!changes.awaitLeaders(partition, deadline)) {
             throw new OutcomeUnknownException(
                     "the topic '%s' is created, but has no leader yet".formatted(call.name()));

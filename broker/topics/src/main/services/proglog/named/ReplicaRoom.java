@@ -117,11 +117,11 @@ public final class ReplicaRoom {
                         && !exceeds(partition, producers.get(), CROWDED))) {
             return Optional.empty();
         }
-        Optional<Replica> asked =
+        Optional<Replica> target =
                 routes.leading(partition)
                         .filter(replica -> !replica.replicated().sequences().knows(producer));
-        asked.ifPresent(this::makeRoom);
-        return asked.filter(_ -> exceeds(partition, producers.get(), FULL))
+        target.ifPresent(this::makeRoom);
+        return target.filter(_ -> exceeds(partition, producers.get(), FULL))
                 .map(_ ->
                         ("the topic '%s' has used up its share of the memory for idempotent"
                              + " producers, and a new one waits until others have been idle for 10"

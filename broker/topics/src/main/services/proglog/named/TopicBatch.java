@@ -79,7 +79,7 @@ public final class TopicBatch {
         return create(new TopicCreation(topic, from, to, id, settings, false, chosen));
     }
 
-    Supplier<List<LogState>> create(TopicCreation asked) {
+    Supplier<List<LogState>> create(TopicCreation creation) {
         try {
             once(onlyChecks ? refresh : preparation);
         } catch (RuntimeException failure) {
@@ -87,14 +87,14 @@ public final class TopicBatch {
                 throw failure;
             };
         }
-        boolean existed = node.catalogue().find(asked.topic()).isPresent();
-        mayAdopt |= existed && asked.from() == 0;
+        boolean existed = node.catalogue().find(creation.topic()).isPresent();
+        mayAdopt |= existed && creation.from() == 0;
         return add(
-                asked.topic(),
-                draft -> draft.create(asked),
+                creation.topic(),
+                draft -> draft.create(creation),
                 all -> {
                     hasConfigured |= existed;
-                    created.addAll(all.subList(asked.from(), asked.to()));
+                    created.addAll(all.subList(creation.from(), creation.to()));
                 });
     }
 

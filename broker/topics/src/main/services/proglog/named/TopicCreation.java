@@ -89,13 +89,13 @@ record TopicCreation(
                                     ? chosen.get().reassigned(kept.build(), after)
                                     : kept.build());
         }
-        for (int added = 0, asked = to - there.size(); added < asked; added++) {
+        for (int added = 0, wanted = to - there.size(); added < wanted; added++) {
             LogState partition = model.copyTo(newPartition(there.size() + added, origin)).build();
             Optional<ExplicitAssignment> chosen = assignment(partition);
             LogState founded =
                     chosen.isPresent()
                             ? chosen.get().founded(partition, after)
-                            : new Founding(after).of(partition, added, asked);
+                            : new Founding(after).of(partition, added, wanted);
             after.draft().put(founded);
         }
         return after.draft().partitions(topic);

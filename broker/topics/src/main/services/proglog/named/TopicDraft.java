@@ -49,16 +49,17 @@ final class TopicDraft implements Edit.Target {
     }
 
     /// Returns all partitions of the topic.
-    List<LogState> create(TopicCreation asked) {
+    List<LogState> create(TopicCreation creation) {
         LogState usual = changes.usual();
         TopicSettings settings =
-                new TopicSettings(usual).changed(chosen -> chosen.putAll(asked.settings()), usual);
-        List<LogState> there = draft.partitions(asked.topic());
-        boolean adopts = asked.mayAdopt(there) && areEmpty(there);
+                new TopicSettings(usual)
+                        .changed(chosen -> chosen.putAll(creation.settings()), usual);
+        List<LogState> there = draft.partitions(creation.topic());
+        boolean adopts = creation.mayAdopt(there) && areEmpty(there);
         if (adopts || there.isEmpty()) {
             changes.requireFormat(settings.format(), base, there);
         }
-        return asked.applyTo(placement, settings, adopts, origin);
+        return creation.applyTo(placement, settings, adopts, origin);
     }
 
     // Only a leader knows of every acknowledged record.

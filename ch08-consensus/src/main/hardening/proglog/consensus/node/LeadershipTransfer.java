@@ -29,19 +29,19 @@ public final class LeadershipTransfer {
     /// tried again after the others.
     public static void of(Consensus<?> consensus, String self) {
         Deadline deadline = Deadline.after(TIMEOUT);
-        Set<String> asked = new HashSet<>();
-        while (!isOver(consensus, self, asked, deadline)) {
+        Set<String> tried = new HashSet<>();
+        while (!isOver(consensus, self, tried, deadline)) {
             LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 
     private static boolean isOver(
-            Consensus<?> consensus, String self, Set<String> asked, Deadline deadline) {
-        Optional<String> successor = successor(consensus.stats().lag(), self, asked);
+            Consensus<?> consensus, String self, Set<String> tried, Deadline deadline) {
+        Optional<String> successor = successor(consensus.stats().lag(), self, tried);
         if (!consensus.leadership().isSelf() || successor.isEmpty()) {
             return true;
         }
-        asked.add(successor.get());
+        tried.add(successor.get());
         try {
             deadline.await(consensus.transferLeadership(successor.get()));
             logger.info("transferred leadership to {}", successor.get());
@@ -59,12 +59,12 @@ public final class LeadershipTransfer {
     }
 
     private static Optional<String> successor(
-            Map<String, Long> lag, String self, Set<String> asked) {
+            Map<String, Long> lag, String self, Set<String> tried) {
         return lag.entrySet().stream()
                 .filter(node -> !node.getKey().equals(self))
                 .min(
                         Comparator.comparing((Map.Entry<String, Long> node) ->
-                                        asked.contains(node.getKey()))
+                                        tried.contains(node.getKey()))
                                 .thenComparing(Map.Entry::getValue))
                 .map(Map.Entry::getKey);
     }

@@ -83,11 +83,12 @@ final class MoveCommand extends ClientCommand {
     @Override
     int run(ClusterConnection cluster) throws IOException {
         Logs logs = cluster.cluster().logs();
-        List<LogInfo> asked = names.isEmpty() ? all(logs) : FanOut.CALLS.map(names, logs::describe);
+        List<LogInfo> selected =
+                names.isEmpty() ? all(logs) : FanOut.CALLS.map(names, logs::describe);
         if (!names.isEmpty()) {
             Partitions.leftOutBy(logs.list(), names).forEach(this::note);
         }
-        List<LogInfo> there = asked.stream().filter(this::hasReplica).toList();
+        List<LogInfo> there = selected.stream().filter(this::hasReplica).toList();
         if (there.isEmpty()) {
             note(
                     "'%s' has no replica of %s"

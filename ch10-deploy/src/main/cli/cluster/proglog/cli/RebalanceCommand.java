@@ -253,7 +253,7 @@ final class RebalanceCommand extends ClientCommand {
         RebalanceProgress progress = new RebalanceProgress(timeout);
         for (int begun = 0; ; ) {
             WaitNotice.waitFor("the rebalance");
-            long asked = System.nanoTime();
+            long beganNanos = System.nanoTime();
             boolean isThrottled = throttle.isDelaying();
             try {
                 RebalanceResponse now =
@@ -292,7 +292,7 @@ final class RebalanceCommand extends ClientCommand {
                 progress.explain(String.valueOf(failure.getMessage()), "");
             }
             // Planning a large cluster takes a while, and must not keep a node busy.
-            progress.pause(PERIOD.plusNanos(System.nanoTime() - asked));
+            progress.pause(PERIOD.plusNanos(System.nanoTime() - beganNanos));
         }
         throw new OutcomeUnknownException(
                 "the rebalance was cancelled by ./proglog rebalance --cancel; completed moves"

@@ -86,20 +86,20 @@ final class PositionsCommand extends ClientCommand {
         List<Saved> all = read(logs);
         Set<String> known = new TreeSet<>();
         all.forEach(saved -> known.addAll(saved.positions().keySet()));
-        Optional<String> asked = name.map(typed -> meant(typed, known));
-        boolean isNew = asked.isPresent() && !known.contains(asked.get());
+        Optional<String> consumer = name.map(typed -> meant(typed, known));
+        boolean isNew = consumer.isPresent() && !known.contains(consumer.get());
         if (place.isPresent()) {
-            reset(asked.orElseThrow(), place.get(), logs);
+            reset(consumer.orElseThrow(), place.get(), logs);
             if (isNew) {
-                note("'%s' had no position before: it is a new consumer".formatted(asked.get()));
+                note("'%s' had no position before: it is a new consumer".formatted(consumer.get()));
             }
         } else if (isNew) {
             throw new IllegalArgumentException(
-                    "no consumer '%s' has saved a position".formatted(asked.get()));
+                    "no consumer '%s' has saved a position".formatted(consumer.get()));
         } else if (deletes) {
-            delete(asked.orElseThrow(), all, cluster);
+            delete(consumer.orElseThrow(), all, cluster);
         } else {
-            print(asked.map(Set::of).orElse(known), all);
+            print(consumer.map(Set::of).orElse(known), all);
             if (!server.hasPartitions() && name.isEmpty()) {
                 WaitNotice.waitFor("the positions of the consumer groups");
                 GroupPositions.of(cluster.cluster(), this::note).ifPresent(this::printAfter);

@@ -90,14 +90,14 @@ public final class Main {
     // one.
     static CommandLine commandLine(CommandContext context, List<String> words) {
         SequencedMap<String, Supplier<Object>> commands = commands(context);
-        Optional<String> asked = words.stream().findFirst().filter(commands::containsKey);
+        Optional<String> chosen = words.stream().findFirst().filter(commands::containsKey);
         CommandLine line = new CommandLine(new Main());
         commands.forEach((name, command) -> {
-            if (asked.isEmpty() || asked.get().equals(name)) {
+            if (chosen.isEmpty() || chosen.get().equals(name)) {
                 line.addSubcommand(name, command.get());
             }
         });
-        if (asked.isEmpty()) {
+        if (chosen.isEmpty()) {
             line.addSubcommand(new CompletionCommand(context));
         }
         context.program()
