@@ -1,13 +1,11 @@
 package proglog.named;
 
-import com.google.protobuf.Any;
 import com.google.rpc.ErrorInfo;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.protobuf.StatusProto;
 import java.util.Objects;
 
 /// A call that has begun before the node has loaded the stored rules. One of those may allow the
@@ -33,19 +31,11 @@ final class EarlyCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             return;
         }
         StatusRuntimeException retry =
-                StatusProto.toStatusRuntimeException(
-                        com.google.rpc.Status.newBuilder()
-                                .setCode(Status.Code.UNAVAILABLE.value())
-                                .setMessage(
-                                        "by this node's policy file %s, and the node has not loaded the cluster's rules yet"
-                                                .formatted(status.getDescription()))
-                                .addDetails(
-                                        Any.pack(
-                                                ErrorInfo.newBuilder()
-                                                        .setDomain("proglog.dev")
-                                                        .setReason("LOG_UNAVAILABLE")
-                                                        .build()))
-                                .build());
+                Calls.failure(
+                        Status.Code.UNAVAILABLE,
+                        "by this node's policy file %s, and the node has not loaded the cluster's rules yet"
+                                .formatted(status.getDescription()),
+                        ErrorInfo.newBuilder().setReason("LOG_UNAVAILABLE"));
         super.close(retry.getStatus(), Objects.requireNonNull(retry.getTrailers()));
     }
 }

@@ -70,8 +70,7 @@ final class BackupSources implements MomentSearch.Cluster {
     }
 
     private Stream<String> others() {
-        return node.reports().nodes().stream()
-                .map(ClusterNode::name)
+        return node.reports().names().stream()
                 .filter(name -> !name.equals(node.name()) && !node.reports().isDown(name));
     }
 

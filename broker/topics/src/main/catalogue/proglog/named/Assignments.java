@@ -50,6 +50,14 @@ final class Assignments {
         return replica.getPhase() == Phase.PHASE_FOUNDER || replica.getPhase() == Phase.PHASE_VOTER;
     }
 
+    /// The nodes whose replica of `partition` [#votes].
+    static List<String> voters(LogState partition) {
+        return partition.getCopiesList().stream()
+                .filter(Assignments::votes)
+                .map(CopyState::getNode)
+                .toList();
+    }
+
     /// Whether the replica leaves before it has become a voter, because its move was cancelled.
     static boolean isWithdrawn(CopyState replica) {
         return replica.getIsLeaving() && !votes(replica);

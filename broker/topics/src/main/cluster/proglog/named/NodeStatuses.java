@@ -208,6 +208,10 @@ final class NodeStatuses {
         return nodes;
     }
 
+    List<String> names() {
+        return nodes.stream().map(ClusterNode::name).toList();
+    }
+
     Optional<ClusterNode> node(String name) {
         return nodes.stream().filter(node -> node.name().equals(name)).findAny();
     }
@@ -229,8 +233,7 @@ final class NodeStatuses {
 
     /// Why `partition` tolerates too few failures, by the last reports.
     Risks risks(LogState partition) {
-        return new Risks(
-                replicas(partition), nodes.stream().map(ClusterNode::name).toList(), zones());
+        return new Risks(replicas(partition), names(), zones());
     }
 
     /// The reports that are recent, this node's too. After a pause of this process there are none.

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import proglog.consensus.ClusterNode;
 
 /// What the metrics remember of one partition between two readings, so that they measure it again
 /// only after a change. Not thread-safe.
@@ -29,8 +28,7 @@ final class PartitionActivity {
 
     /// All that the [Health] of any partition depends on, besides its own replicas.
     static List<?> cluster(NodeStatuses reports) {
-        List<String> nodes = reports.nodes().stream().map(ClusterNode::name).toList();
-        return Risks.basis(nodes, reports.zones(), reports::of);
+        return Risks.basis(reports.names(), reports.zones(), reports::of);
     }
 
     /// The health of the partition of `replicas` in the [#cluster].

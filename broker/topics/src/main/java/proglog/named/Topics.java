@@ -10,7 +10,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import proglog.Deadline;
-import proglog.consensus.ClusterNode;
 import proglog.logs.v1.Retention;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.ListenerReport;
@@ -158,8 +157,7 @@ public final class Topics {
             var _ = reports.askAll();
         }
         Registration ids = routes.reconciler().registration();
-        return reports.nodes().stream()
-                .map(ClusterNode::name)
+        return reports.names().stream()
                 .map(name -> {
                     BrokerAddresses.Reported at =
                             ids.isAnnounced(name)
@@ -374,8 +372,7 @@ public final class Topics {
 
     /// An id that no other producer has.
     public long newProducerId() {
-        long place =
-                node.reports().nodes().stream().map(ClusterNode::name).toList().indexOf(self());
+        long place = node.reports().names().indexOf(self());
         long unique =
                 place << COUNTER_BITS | (producers.incrementAndGet() & ((1 << COUNTER_BITS) - 1));
         return System.currentTimeMillis() << Sequences.TIME_SHIFT

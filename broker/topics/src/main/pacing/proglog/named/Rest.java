@@ -32,17 +32,10 @@ record Rest(ReplicaSet replicas, String node, CopyReport own) {
                 && !own.getIsOrphaned()
                 && !own.getIsBehind()
                 && !own.getNeedsEntry()
-                && voters().contains(node)
+                && Assignments.voters(replicas.partition()).contains(node)
                 && openPeers().stream()
                         .allMatch(other -> replicas.report(other).getTerm() <= own.getTerm())
                 && (own.getLeads() ? haveFollowersSettled() : hasLeaderSettled());
-    }
-
-    private List<String> voters() {
-        return replicas.partition().getCopiesList().stream()
-                .filter(Assignments::votes)
-                .map(CopyState::getNode)
-                .toList();
     }
 
     private List<String> openPeers() {
@@ -64,7 +57,7 @@ record Rest(ReplicaSet replicas, String node, CopyReport own) {
 
     private boolean haveFollowersSettled() {
         List<String> followers = openPeers();
-        List<String> voters = voters();
+        List<String> voters = Assignments.voters(replicas.partition());
         return followers.stream()
                         .allMatch(one -> agrees(one) && replicas.report(one).getIsQuiescent())
                 && 2 * (1 + followers.stream().filter(voters::contains).count()) > voters.size();

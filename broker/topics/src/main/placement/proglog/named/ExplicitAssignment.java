@@ -83,19 +83,13 @@ record ExplicitAssignment(List<String> nodes) {
                 partition.getCopiesList().stream().filter(CopyState::getIsLeaving).toList();
         boolean onlyOriginalsVote =
                 leaving.stream().anyMatch(Assignments::votes)
-                        && voters(partition).size() == staying(partition).size();
+                        && Assignments.voters(partition).size() == staying(partition).size();
         return leaving.stream()
                 .map(replica -> List.copyOf(replica.getOriginalNodesList()))
                 .filter(stored -> !stored.isEmpty())
                 .findFirst()
-                .or(() -> Optional.of(voters(partition)).filter(_ -> onlyOriginalsVote));
-    }
-
-    private static List<String> voters(LogState partition) {
-        return partition.getCopiesList().stream()
-                .filter(Assignments::votes)
-                .map(CopyState::getNode)
-                .toList();
+                .or(() ->
+                        Optional.of(Assignments.voters(partition)).filter(_ -> onlyOriginalsVote));
     }
 
     private static List<String> staying(LogState partition) {

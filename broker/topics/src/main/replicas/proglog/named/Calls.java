@@ -4,6 +4,7 @@ import com.google.protobuf.Any;
 import com.google.rpc.ErrorInfo;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
@@ -77,17 +78,19 @@ record Calls(String name, Optional<String> id, Values values, Isolation isolatio
         if (id.isEmpty()) {
             return unknown(name);
         }
+        return failure(
+                Status.Code.NOT_FOUND,
+                "the log '%s' was deleted".formatted(name),
+                ErrorInfo.newBuilder().setReason("LOG_REPLACED").putMetadata("deleted", name));
+    }
+
+    /// A failure whose `reason` our clients recognise.
+    static StatusRuntimeException failure(Status.Code code, String text, ErrorInfo.Builder reason) {
         return StatusProto.toStatusRuntimeException(
                 com.google.rpc.Status.newBuilder()
-                        .setCode(Status.Code.NOT_FOUND.value())
-                        .setMessage("the log '%s' was deleted".formatted(name))
-                        .addDetails(
-                                Any.pack(
-                                        ErrorInfo.newBuilder()
-                                                .setDomain("proglog.dev")
-                                                .setReason("LOG_REPLACED")
-                                                .putMetadata("deleted", name)
-                                                .build()))
+                        .setCode(code.value())
+                        .setMessage(text)
+                        .addDetails(Any.pack(reason.setDomain("proglog.dev").build()))
                         .build());
     }
 

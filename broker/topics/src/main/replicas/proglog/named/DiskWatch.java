@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundFailures;
-import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 
 /// The thread that checks the node's [DiskSpace] twice a second. It keeps or releases the reserve,
@@ -87,10 +86,7 @@ final class DiskWatch {
     }
 
     private List<String> others() {
-        return node.reports().nodes().stream()
-                .map(ClusterNode::name)
-                .filter(name -> !name.equals(node.name()))
-                .toList();
+        return node.reports().names().stream().filter(name -> !name.equals(node.name())).toList();
     }
 
     private OptionalLong room(String name) {

@@ -8,7 +8,6 @@ import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
 import proglog.CommitLogException;
 import proglog.Deadline;
-import proglog.consensus.ClusterNode;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
@@ -62,7 +61,7 @@ final class Reassignments {
 
     @SuppressWarnings("ReferenceEquality") // an unchanged catalogue is the same object
     private boolean isWhole(CatalogueState all) {
-        List<String> members = reports.nodes().stream().map(ClusterNode::name).toList();
+        List<String> members = reports.names();
         if (all != checked || !members.equals(checkedMembers)) {
             checked = all;
             checkedMembers = members;

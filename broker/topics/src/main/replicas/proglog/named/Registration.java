@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import proglog.BackgroundThread;
 import proglog.Deadline;
-import proglog.consensus.ClusterNode;
 import proglog.grpc.Failures;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Registry;
@@ -82,7 +81,7 @@ final class Registration {
     }
 
     private List<String> voters() {
-        return reports.nodes().stream().map(ClusterNode::name).toList();
+        return reports.names();
     }
 
     // A draining that began during the upgrade is only in this node's memory so far.

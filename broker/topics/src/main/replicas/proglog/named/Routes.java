@@ -12,7 +12,6 @@ import proglog.LogUnavailableException;
 import proglog.consensus.ClusterNode;
 import proglog.grpc.LogService;
 import proglog.grpc.Reasons;
-import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 import proglog.named.v1.NodesGrpc;
@@ -159,9 +158,7 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
     /// The nodes whose replicas can serve requests, the leader first.
     List<ClusterNode> servers(LogState partition) {
         Stream<String> voters =
-                partition.getCopiesList().stream()
-                        .filter(Assignments::votes)
-                        .map(CopyState::getNode)
+                Assignments.voters(partition).stream()
                         .filter(name -> node.reports().open(partition, name).isPresent());
         return Stream.concat(
                         leaderForClient(partition, Urgency.IN_USE)

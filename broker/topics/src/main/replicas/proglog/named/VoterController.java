@@ -214,11 +214,7 @@ final class VoterController {
             turns.disagree();
             return false;
         }
-        List<String> voters =
-                partition.getCopiesList().stream()
-                        .filter(Assignments::votes)
-                        .map(CopyState::getNode)
-                        .toList();
+        List<String> voters = Assignments.voters(partition);
         List<String> orphans =
                 voters.stream()
                         .filter(name ->

@@ -131,7 +131,8 @@ final class Administration extends LogsGrpc.LogsImplBase {
                                 ? TopicCreation.newRequestId()
                                 : request.getRequestId(),
                         TopicSettings.merge(request.getRetention(), request.getSettingsMap()),
-                        false);
+                        false,
+                        List.of());
         List<LogState> partition =
                 changes.batch(deadline).create(creation).get().subList(index, creation.to());
         if (!changes.awaitLeaders(partition, deadline)) {
@@ -202,9 +203,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
             return partition;
         }
         List<String> left =
-                partition.getCopiesList().stream()
-                        .filter(Assignments::votes)
-                        .map(CopyState::getNode)
+                Assignments.voters(partition).stream()
                         .filter(name -> node.reports().open(partition, name).isPresent())
                         .toList();
         if (left.size() != 1) {

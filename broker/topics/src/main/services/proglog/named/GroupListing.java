@@ -11,7 +11,6 @@ import proglog.LogUnavailableException;
 import proglog.grpc.Reasons;
 import proglog.logs.v1.ListGroupsRequest;
 import proglog.logs.v1.ListGroupsResponse;
-import proglog.named.v1.CopyState;
 import proglog.named.v1.GroupPage;
 import proglog.named.v1.GroupQuery;
 import proglog.named.v1.LiveGroup;
@@ -62,11 +61,7 @@ record GroupListing(Routes routes, BiPredicate<String, Action> permits) {
 
     // Clients would retry an UNAVAILABLE until their timeout.
     private void requireMajority(LogState store) {
-        List<String> voters =
-                store.getCopiesList().stream()
-                        .filter(Assignments::votes)
-                        .map(CopyState::getNode)
-                        .toList();
+        List<String> voters = Assignments.voters(store);
         List<String> down =
                 voters.stream().filter(name -> routes.node().reports().of(name).isEmpty()).toList();
         if (!down.isEmpty() && 2 * down.size() >= voters.size()) {

@@ -1,5 +1,6 @@
 package proglog.named;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -26,7 +27,8 @@ final class GroupsGuard {
                     1,
                     1,
                     TopicSettings.merge(RETENTION, Map.of()),
-                    false);
+                    false,
+                    List.of());
 
     private static final String INTERNAL =
             "'%s' is internal: it holds the committed offsets of all consumer groups"

@@ -36,12 +36,7 @@ final class NodesService extends NodesGrpc.NodesImplBase {
 
     @Override
     public void changePosition(PositionChange change, StreamObserver<Proposed> responses) {
-        Calls.respond(
-                responses,
-                () -> {
-                    defaultLog.changeHere(change, LogService.deadline());
-                    return Proposed.getDefaultInstance();
-                });
+        acknowledge(responses, () -> defaultLog.changeHere(change, LogService.deadline()));
     }
 
     @Override
@@ -49,43 +44,44 @@ final class NodesService extends NodesGrpc.NodesImplBase {
         Calls.respond(
                 responses,
                 () -> {
-                    GroupStore groups = groups();
-                    LogService.deadline().await(groups.consensus().barrier());
-                    return GroupPositions.newBuilder()
-                            .putAllPositions(groups.positions(partition))
-                            .build();
+                    var positions = currentGroups().positions(partition);
+                    return GroupPositions.newBuilder().putAllPositions(positions).build();
                 });
     }
 
     @Override
     public void resetGroup(GroupReset reset, StreamObserver<Proposed> responses) {
-        Calls.respond(
+        acknowledge(
                 responses,
-                () -> {
-                    groups().reset(reset, LogService.deadline().atMost(CatalogueEditor.PATIENCE));
-                    return Proposed.getDefaultInstance();
-                });
+                () ->
+                        groups().reset(
+                                        reset,
+                                        LogService.deadline().atMost(CatalogueEditor.PATIENCE)));
     }
 
     @Override
     public void deleteGroup(GroupDeletion deletion, StreamObserver<Proposed> responses) {
-        Calls.respond(
-                responses,
-                () -> {
-                    groups().delete(deletion, LogService.deadline());
-                    return Proposed.getDefaultInstance();
-                });
+        acknowledge(responses, () -> groups().delete(deletion, LogService.deadline()));
     }
 
     @Override
     public void readGroups(GroupQuery query, StreamObserver<GroupPage> responses) {
+        Calls.respond(responses, () -> currentGroups().page(query));
+    }
+
+    private static void acknowledge(StreamObserver<Proposed> responses, Runnable work) {
         Calls.respond(
                 responses,
                 () -> {
-                    GroupStore groups = groups();
-                    LogService.deadline().await(groups.consensus().barrier());
-                    return groups.page(query);
+                    work.run();
+                    return Proposed.getDefaultInstance();
                 });
+    }
+
+    private GroupStore currentGroups() {
+        GroupStore groups = groups();
+        LogService.deadline().await(groups.consensus().barrier());
+        return groups;
     }
 
     private GroupStore groups() {
@@ -128,7 +124,7 @@ final class NodesService extends NodesGrpc.NodesImplBase {
 
     @Override
     public void propose(Change change, StreamObserver<Proposed> responses) {
-        Calls.respond(
+        acknowledge(
                 responses,
                 () -> {
                     if (Catalogue.isAboutPartitions(change) == change.hasRegistry()
@@ -136,20 +132,18 @@ final class NodesService extends NodesGrpc.NodesImplBase {
                         throw new IllegalArgumentException("this node does not know such a change");
                     }
                     routes.node().editor().propose(change, LogService.deadline());
-                    return Proposed.getDefaultInstance();
                 });
     }
 
     @Override
     public void storeClaims(Claims claims, StreamObserver<Proposed> responses) {
-        Calls.respond(
+        acknowledge(
                 responses,
                 () -> {
                     if (!routes.node().editor().cluster().leadership().isSelf()) {
                         throw new LogUnavailableException("this node does not lead");
                     }
                     routes.node().editor().store(claims.getClaimsList());
-                    return Proposed.getDefaultInstance();
                 });
     }
 
@@ -160,11 +154,6 @@ final class NodesService extends NodesGrpc.NodesImplBase {
 
     @Override
     public void electPreferredLeader(LogState partition, StreamObserver<Proposed> responses) {
-        Calls.respond(
-                responses,
-                () -> {
-                    new ClusterAdmin(routes).handToPreferred(partition);
-                    return Proposed.getDefaultInstance();
-                });
+        acknowledge(responses, () -> new ClusterAdmin(routes).handToPreferred(partition));
     }
 }

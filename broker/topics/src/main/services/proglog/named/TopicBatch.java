@@ -101,7 +101,7 @@ public final class TopicBatch {
     /// Creates a topic for which [#create] still succeeds while it is empty.
     public Supplier<List<LogState>> createOnFirstUse(String topic, int partitions) {
         long id = TopicCreation.newRequestId();
-        return create(new TopicCreation(topic, 0, partitions, id, Map.of(), true));
+        return create(new TopicCreation(topic, 0, partitions, id, Map.of(), true, List.of()));
     }
 
     /// Lets `change`, which must be idempotent, edit the chosen settings of the topic that begins

@@ -14,7 +14,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
-import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
@@ -149,7 +148,7 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
             var _ = reports.askAll(); // a node may have started a moment ago
         }
         Stream.concat(
-                        reports.nodes().stream().map(ClusterNode::name),
+                        reports.names().stream(),
                         partitions.stream()
                                 .flatMap(partition -> partition.getCopiesList().stream())
                                 .map(CopyState::getNode))

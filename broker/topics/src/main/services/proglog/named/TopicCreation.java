@@ -28,17 +28,6 @@ record TopicCreation(
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /// A creation without assignments.
-    TopicCreation(
-            String topic,
-            int from,
-            int to,
-            long requestId,
-            Map<String, String> settings,
-            boolean isImplicit) {
-        this(topic, from, to, requestId, settings, isImplicit, List.of());
-    }
-
     static long newRequestId() {
         return RANDOM.nextLong(1, Long.MAX_VALUE);
     }

@@ -40,7 +40,7 @@ final class ManyPartitionsTest {
     private static CatalogueState created(CatalogueState all, String topic, int partitions) {
         Placement placement = placement(all);
         var _ =
-                new TopicCreation(topic, 0, partitions, 7, Map.of(), false)
+                new TopicCreation(topic, 0, partitions, 7, Map.of(), false, List.of())
                         .applyTo(
                                 placement,
                                 new TopicSettings(LogState.getDefaultInstance()),
