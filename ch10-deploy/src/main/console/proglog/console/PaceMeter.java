@@ -43,11 +43,6 @@ final class PaceMeter {
 
     private record Counter(String name, Labels labels) {}
 
-    /// A meter that takes its samples on the caller's thread.
-    PaceMeter(Supplier<MetricSnapshots> metrics, LongSupplier nanoTime) {
-        this(metrics, nanoTime, Runnable::run);
-    }
-
     /// @param sampler takes the samples. With thousands of series, a node that waited for a sample
     ///   would report its status so late that it is shown as gone
     PaceMeter(Supplier<MetricSnapshots> metrics, LongSupplier nanoTime, Executor sampler) {

@@ -38,11 +38,6 @@ final class RecordRoutes {
     /// @param until where the query ends: it has more to look at if this is above `end`
     private record Page(long first, long next, List<RecordView> records, long end, long until) {}
 
-    /// For a log whose records are values alone.
-    RecordRoutes(CommitLog log) {
-        this(log, ShownRecord::of, new ReadPermits(), RecordOutcomes.NONE);
-    }
-
     RecordRoutes(
             CommitLog log,
             Function<LogRecord, ShownRecord> shown,

@@ -21,7 +21,10 @@ final class CompletionCommandTest {
                         .split(" ");
         StringWriter script = new StringWriter();
 
-        assertThat(Main.commandLine().setOut(new PrintWriter(script)).execute("completion"))
+        assertThat(
+                        Main.commandLine(CommandContext.system())
+                                .setOut(new PrintWriter(script))
+                                .execute("completion"))
                 .isZero();
 
         assertThat(script.toString()).contains("_proglog_bench_storage()");

@@ -73,7 +73,7 @@ final class ConfigCommandTest {
         lost.close();
 
         assertThat(
-                        Main.commandLine()
+                        Main.commandLine(CommandContext.system())
                                 .setOut(lost)
                                 .setErr(new PrintWriter(complained))
                                 .execute(command))
@@ -135,7 +135,7 @@ final class ConfigCommandTest {
     }
 
     private int run(String... arguments) {
-        return Main.commandLine()
+        return Main.commandLine(CommandContext.system())
                 .setOut(new PrintWriter(printed, true))
                 .setErr(new PrintWriter(complained, true))
                 .execute(arguments);

@@ -27,7 +27,7 @@ final class ReleasedCommandsTest {
 
     private static Set<String> commands() {
         Set<String> commands = new TreeSet<>();
-        addCommands("", Main.commandLine(), commands);
+        addCommands("", Main.commandLine(CommandContext.system()), commands);
         return commands;
     }
 

@@ -27,6 +27,7 @@ import proglog.Bytes;
 import proglog.InMemoryLog;
 import proglog.SettableClock;
 import proglog.consensus.ClusterNode;
+import proglog.grpc.ShownRecord;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
 
@@ -58,7 +59,8 @@ final class ConsoleRoutesTest {
                         new InetSocketAddress(LOOPBACK, 0),
                         new Health(),
                         io.prometheus.metrics.model.snapshots.MetricSnapshots::new);
-        RecordRoutes records = new RecordRoutes(log);
+        RecordRoutes records =
+                new RecordRoutes(log, ShownRecord::of, new ReadPermits(), RecordOutcomes.NONE);
         new ConsoleRoutes(
                         view,
                         PageFiles.load(consoles),

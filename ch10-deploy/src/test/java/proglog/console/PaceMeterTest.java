@@ -33,7 +33,8 @@ final class PaceMeterTest {
     private final Telemetry telemetry = Telemetry.start(TelemetryConfig.of("proglog", "a"));
     private final CommitLog log = MeteredLog.over(new InMemoryLog(), telemetry);
     private final AtomicLong nanos = new AtomicLong(-5);
-    private final PaceMeter meter = new PaceMeter(telemetry.prometheus()::scrape, nanos::get);
+    private final PaceMeter meter =
+            new PaceMeter(telemetry.prometheus()::scrape, nanos::get, Runnable::run);
 
     @AfterEach
     void close() {
@@ -149,7 +150,7 @@ final class PaceMeterTest {
                                 durations(5, 5, 5, 5),
                                 durations(5 + first, 5 + second, 5 + third, 5 + beyond))
                         .iterator();
-        PaceMeter scripted = new PaceMeter(scrapes::next, nanos::get);
+        PaceMeter scripted = new PaceMeter(scrapes::next, nanos::get, Runnable::run);
         var _ = scripted.now();
         pass(Duration.ofSeconds(8)); // the oldest that a sample may be
 
@@ -183,7 +184,8 @@ final class PaceMeterTest {
                             pass(Duration.ofSeconds(2));
                             return MetricSnapshots.of();
                         },
-                        nanos::get);
+                        nanos::get,
+                        Runnable::run);
 
         for (int i = 0; i < 40; i++) {
             var _ = costly.now();

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Bytes;
 import proglog.InMemoryLog;
 import proglog.grpc.RejectedException;
+import proglog.grpc.ShownRecord;
 import proglog.http.BodyStream;
 import proglog.http.Caller;
 import proglog.http.Request;
@@ -113,7 +114,7 @@ final class RecordLimitsTest {
     }
 
     private Response download(List<String> offsets) {
-        return new RecordRoutes(log)
+        return new RecordRoutes(log, ShownRecord::of, new ReadPermits(), RecordOutcomes.NONE)
                 .download(
                         new Request(
                                 "GET",

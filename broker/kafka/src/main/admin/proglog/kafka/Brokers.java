@@ -12,11 +12,6 @@ import proglog.named.Topics;
 /// @param absentIds of nodes that are down and no voters, but may still have replicas
 record Brokers(List<Topics.Broker> nodes, ToIntFunction<String> absentIds) {
 
-    /// Any other node has the id that its name suggests.
-    Brokers(List<Topics.Broker> nodes) {
-        this(nodes, name -> new Topics.Broker(name, "", false).id());
-    }
-
     static Brokers of(Topics topics) {
         return new Brokers(topics.brokers(), topics::brokerId);
     }

@@ -14,7 +14,8 @@ final class BrokersTest {
         return new Brokers(
                 IntStream.range(0, names.length)
                         .mapToObj(i -> new Broker(names[i], "host:1" + i, i < up))
-                        .toList());
+                        .toList(),
+                name -> new Broker(name, "", false).id());
     }
 
     @Test

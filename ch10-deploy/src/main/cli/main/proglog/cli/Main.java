@@ -78,10 +78,6 @@ public final class Main {
     }
 
     /// The command line with all commands.
-    static CommandLine commandLine() {
-        return commandLine(CommandContext.system());
-    }
-
     static CommandLine commandLine(CommandContext context) {
         return commandLine(context, List.of());
     }
