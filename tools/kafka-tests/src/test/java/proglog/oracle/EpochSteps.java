@@ -30,6 +30,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteReque
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /// Lets the members of one group in the protocol of KIP-848 join, give up partitions, commit and
@@ -135,6 +136,11 @@ final class EpochSteps {
     }
 
     private ConsumerGroupHeartbeatResponseData play(ConsumerGroupHeartbeatRequestData request) {
+        return play(request, story.version(ApiKeys.CONSUMER_GROUP_HEARTBEAT));
+    }
+
+    private ConsumerGroupHeartbeatResponseData play(
+            ConsumerGroupHeartbeatRequestData request, int version) {
         List<String> ignored = new ArrayList<>();
         if (story.differences.include("heartbeats")) {
             ignored.add("heartbeatIntervalMs");
@@ -142,7 +148,7 @@ final class EpochSteps {
         return (ConsumerGroupHeartbeatResponseData)
                 story.play(
                         request,
-                        story.version(ApiKeys.CONSUMER_GROUP_HEARTBEAT),
+                        version,
                         "",
                         (kafka, node) ->
                                 excuseRepetition(
@@ -182,23 +188,61 @@ final class EpochSteps {
                 isStatic ? name + processes++ : name,
                 isStatic ? name : null,
                 0,
-                firstSubscription(),
+                subscription(),
                 List.of(),
                 List.of());
     }
 
-    private List<String> firstSubscription() {
-        List<String> chosen = subscription();
-        boolean differs =
-                chosen.isEmpty()
-                        && state.equals("Assigning")
-                        && story.differences.include("members without topics");
-        return differs ? List.of(story.name("missing")) : chosen;
-    }
-
     private void join(String name) {
         Member member = newcomer(name);
-        hear(name, member, play(full(member).setRackId(dice.oneIn(3) ? "west" : null)));
+        var request = full(member).setRackId(dice.oneIn(3) ? "west" : null);
+        if (member.topics.isEmpty()
+                && state.equals("Assigning")
+                && story.differences.include("members without topics")) {
+            joinWithoutTopics(name, member, request);
+        } else {
+            hear(name, member, play(request));
+        }
+    }
+
+    // Kafka may target partitions at this member, and the node must not. Once the member has
+    // subscribed to something, both compute the same targets again.
+    private void joinWithoutTopics(
+            String name, Member member, ConsumerGroupHeartbeatRequestData request) {
+        var response = play(request);
+        hear(name, member, response);
+        if (response.errorCode() != 0) {
+            return;
+        }
+        story.play(
+                new ConsumerGroupDescribeRequestData().setGroupIds(List.of(group)),
+                0,
+                "",
+                (kafka, node) -> {
+                    var _ = keepMembersWithoutTopics(node);
+                    keepMembersWithoutTopics(kafka)
+                            .forEach(one -> one.targetAssignment().setTopicPartitions(List.of()));
+                });
+        Member subscribed =
+                new Member(
+                        member.id,
+                        member.instance,
+                        response.memberEpoch(),
+                        List.of(story.name("missing")),
+                        List.of(),
+                        List.of());
+        hear(name, subscribed, play(full(subscribed), 0));
+    }
+
+    private static List<ConsumerGroupDescribeResponseData.Member> keepMembersWithoutTopics(
+            ApiMessage response) {
+        var described = ((ConsumerGroupDescribeResponseData) response).groups().getFirst();
+        return described
+                .setMembers(
+                        described.members().stream()
+                                .filter(one -> one.subscribedTopicNames().isEmpty())
+                                .toList())
+                .members();
     }
 
     private void hear(String name, Member member, ConsumerGroupHeartbeatResponseData response) {
@@ -238,6 +282,9 @@ final class EpochSteps {
                         dice.oneIn(8) ? subscription() : before.topics,
                         before.told,
                         dice.oneIn(4) ? before.owned : before.told);
+        // Kafka fences a member with a stale epoch that the node accepts, so the groups would
+        // differ
+        // from then on. EpochGroupSimulationTest has members that miss responses.
         boolean differs =
                 rejected.contains(member.id) && story.differences.include("lost responses");
         switch (differs ? 2 + dice.below(6) : dice.below(8)) {
