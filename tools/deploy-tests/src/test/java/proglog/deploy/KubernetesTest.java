@@ -39,6 +39,7 @@ final class KubernetesTest {
     private static final int SOME = 10;
     private static final String DOMAIN = "proglog-nodes.default.svc.cluster.local";
     private static final String ORDERED = "ordered-proglog-nodes.default.svc.cluster.local";
+    private static final String FIRST_THREE = "[\"proglog-0\",\"proglog-1\",\"proglog-2\"]";
 
     private Kubernetes kubernetes;
     private Release release;
@@ -170,26 +171,19 @@ final class KubernetesTest {
     /// Two pods stop at once, and have not been emptied. A restart before that moves no replica.
     @Test
     void aScaleDownLeavesEveryPartitionWithThreeReplicas() throws IOException {
+        proglog("topic create shrunk --partitions 10");
+        proglog("produce --topic shrunk <<< kept");
+        Waiting.until("three replicas")
+                .until(() -> replicas("shrunk").stream().allMatch(FIRST_THREE::equals));
         release.upgrade("replicaCount=5");
         release.awaitReady(5);
         awaitVoters(5);
-        // A ready pod gets no replica from a node that cannot resolve its name yet.
-        Waiting.until("a partition on both new pods")
-                .atMost(Duration.ofMinutes(2))
-                .until(() -> {
-                    proglog("topic create shrunk --partitions 10");
-                    boolean isOnBoth =
-                            replicas("shrunk").stream()
-                                    .anyMatch(nodes ->
-                                            nodes.contains("proglog-3")
-                                                    && nodes.contains("proglog-4"));
-                    if (!isOnBoth) {
-                        proglog("topic delete shrunk --yes");
-                    }
-                    return isOnBoth;
-                });
-        proglog("produce --topic shrunk <<< kept");
+        move("shrunk shrunk:1 shrunk:2 shrunk:3 shrunk:4 shrunk:5", "proglog-1", "proglog-3");
+        move("shrunk shrunk:1 shrunk:2 shrunk:6 shrunk:7 shrunk:8", "proglog-2", "proglog-4");
         List<String> placed = replicas("shrunk");
+        assertThat(placed.getFirst())
+                .as("a majority on the pods that stop")
+                .contains("proglog-3", "proglog-4");
         release.deletePods("proglog-4");
         release.awaitReady(5);
         assertThat(replicas("shrunk")).isEqualTo(placed);
@@ -206,9 +200,23 @@ final class KubernetesTest {
                             && !rest.contains("proglog-4")
                             && !rest.contains("\"leader\":null");
                 });
-        assertThat(replicas("shrunk")).containsOnly("[\"proglog-0\",\"proglog-1\",\"proglog-2\"]");
+        assertThat(replicas("shrunk")).containsOnly(FIRST_THREE);
         assertThat(proglog("consume --topic shrunk")).contains("kept");
         proglog("topic delete shrunk --yes");
+    }
+
+    // A node takes a new pod for down until the cluster's DNS resolves that pod's name.
+    private void move(String partitions, String from, String to) throws IOException {
+        String command = command("log move %s --from %s --to %s".formatted(partitions, from, to));
+        Program moved =
+                Waiting.until("the name of " + to)
+                        .atMost(Duration.ofMinutes(2))
+                        .until(
+                                () -> kubernetes.tryToRun(command),
+                                result ->
+                                        !result.said()
+                                                .contains("no node '%s' is up".formatted(to)));
+        assertThat(moved.exitCode()).as(moved.said()).isZero();
     }
 
     // The nodes of each partition, as JSON.
@@ -221,20 +229,18 @@ final class KubernetesTest {
                 .toList();
     }
 
-    // Runs a command against the release, in a JVM that knows the names of its pods.
     private String proglog(String arguments) throws IOException {
+        return kubernetes.run(command(arguments));
+    }
+
+    // A command against the release, in a JVM that knows the names of its pods.
+    private String command(String arguments) throws IOException {
         Path hosts = PasswordClient.hosts(addresses(release.pods()), certificates.directory());
-        return kubernetes.run(
-                """
-                export JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=%s PROGLOG_CERTS=%s
-                PROGLOG_ADDR=proglog:///proglog-0.%s:8400 %s/proglog %s
-                """
-                        .formatted(
-                                hosts,
-                                certificates.directory(),
-                                DOMAIN,
-                                Repository.ROOT,
-                                arguments));
+        return """
+        export JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=%s PROGLOG_CERTS=%s
+        PROGLOG_ADDR=proglog:///proglog-0.%s:8400 %s/proglog %s
+        """
+                .formatted(hosts, certificates.directory(), DOMAIN, Repository.ROOT, arguments);
     }
 
     @Test
