@@ -26,8 +26,17 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher is called as a shell script")
 final class ClientLibraryTest {
 
-    private static final int MOST_JARS = 30;
-    private static final long MOST_BYTES = 12_100_000;
+    // Each of them may clash with a library of the application.
+    private static final String LIBRARIES =
+            """
+            error_prone_annotations failureaccess grpc-api grpc-core grpc-netty grpc-protobuf
+            grpc-protobuf-lite grpc-stub grpc-util gson guava jspecify jsr305 netty-buffer
+            netty-codec-base netty-codec-compression netty-codec-http netty-codec-http2
+            netty-codec-socks netty-common netty-handler netty-handler-proxy netty-resolver
+            netty-transport netty-transport-native-unix-common perfmark-api proglog-client
+            protobuf-java slf4j-api
+            """;
+    private static final long MOST_BYTES = 12_100_000; // the 12 MB of docs/java-client.md
     private static final int JAVA_21 = 65; // the version of its class files
 
     private final Path root = Repository.enclosing().root();
@@ -53,10 +62,10 @@ final class ClientLibraryTest {
         maven(program, "package", "dependency:copy-dependencies", "-DincludeScope=runtime");
 
         List<Path> jars = list(program.resolve("target/dependency"));
-        assertThat(jars).hasSizeBetween(20, MOST_JARS);
+        assertThat(jars)
+                .map(jar -> jar.getFileName().toString().replaceFirst("-\\d.*", ""))
+                .containsExactlyInAnyOrder(LIBRARIES.strip().split("\\s+", -1));
         assertThat(bytes(jars)).isLessThan(MOST_BYTES);
-        assertThat(jars.stream().map(jar -> jar.getFileName().toString()))
-                .noneMatch(name -> name.matches("(ch\\d\\d|jraft|atomix|logback|bc|jackson).*"));
         assertThat(classVersion(program.resolve("target/classes/Client.class"))).isEqualTo(JAVA_21);
 
         assertHasOneNetty(jars);

@@ -6,6 +6,8 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ContainerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,7 +34,8 @@ import proglog.test.ProglogContainer;
 @TestInstance(Lifecycle.PER_CLASS)
 final class ImageTest {
 
-    private static final long MAX_BYTES = 153_000_000; // 21 MB are Kafka's classes and codecs
+    private static final long MAX_BYTES = 153_000_000; // the jars and Java's cache
+    private static final long MAX_TEXT_BYTES = 1_000_000; // settings, licences and the SBOM
     private static final int KILLED = 137;
 
     private final DockerClient engine = DockerClientFactory.instance().client();
@@ -79,28 +83,43 @@ final class ImageTest {
 
     @Test
     void isSmall() {
+        assertThat(bytesOverBase(ProglogImage.name())).isLessThanOrEqualTo(MAX_BYTES);
+    }
+
+    private long bytesOverBase(String name) {
         Map<String, String> labels = Objects.requireNonNull(config().getLabels());
         String base = Objects.requireNonNull(labels.get("org.opencontainers.image.base.name"));
+        return Objects.requireNonNull(image(name).getSize())
+                - Objects.requireNonNull(image(base).getSize());
+    }
 
-        long over =
-                Objects.requireNonNull(image(ProglogImage.name()).getSize())
-                        - Objects.requireNonNull(image(base).getSize());
-
-        assertThat(over).as("bytes over %s", base).isLessThanOrEqualTo(MAX_BYTES);
+    // LicencesTest compares these jars with the list of libraries.
+    private static long bytesOfJars() throws IOException {
+        try (Stream<Path> jars =
+                Files.find(
+                        Repository.CHAPTER.resolve("target"),
+                        2,
+                        (file, _) ->
+                                file.toString()
+                                        .matches(".*/(lib/[^/]*|ch10-deploy-[^/]*[^a-z])\\.jar"))) {
+            return jars.mapToLong(jar -> jar.toFile().length()).sum();
+        }
     }
 
     // Except for the last layer, Java's cache, which contains memory contents and times.
     @Test
-    void theSameJarsMakeTheSameLayers() {
+    void theSameJarsMakeTheSameLayers() throws IOException {
         List<String> first = layers(ProglogImage.name());
 
         String again = ProglogImage.again();
         List<String> second = layers(again);
+        long bytes = bytesOverBase(again);
         // The next build would choose its newer layers, and repeat the training run on them.
         engine.removeImageCmd(again).exec();
 
         assertThat(second).hasSizeGreaterThan(3);
         assertThat(first).hasSize(second.size() + 1).startsWith(second.toArray(String[]::new));
+        assertThat(bytes - bytesOfJars()).as("bytes besides the jars").isLessThan(MAX_TEXT_BYTES);
     }
 
     private List<String> layers(String name) {
