@@ -131,22 +131,9 @@ final class KafkaStallsTest {
     }
 
     private void assertServes() throws IOException {
-        long t0 = System.nanoTime(); // TMP
         assertThat(produce("live", plain(10_000))).matches("\\d+");
-        long t1 = System.nanoTime(); // TMP
         assertThat(produce("live", plain(MIB))).matches("\\d+");
-        long t2 = System.nanoTime(); // TMP
         FetchResponse fetched = (FetchResponse) connect().call(fetch("live", 1, 0), 12);
-        System.out.println(
-                "TMP "
-                        + StackWalker.getInstance()
-                                .walk(s -> s.skip(1).findFirst().orElseThrow().getMethodName())
-                        + " "
-                        + (t1 - t0) / 1000000
-                        + " "
-                        + (t2 - t1) / 1000000
-                        + " "
-                        + (System.nanoTime() - t2) / 1000000); // TMP
         assertThat(
                         fetched.data()
                                 .responses()

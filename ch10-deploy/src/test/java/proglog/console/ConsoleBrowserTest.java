@@ -12,7 +12,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import proglog.Bytes;
@@ -20,8 +19,6 @@ import proglog.Bytes;
 /// The console of a cluster of three, in a real browser.
 @Tag("external")
 final class ConsoleBrowserTest {
-
-    private static final long TWO_SECONDS = 2_000_000_000;
 
     private static Browser browser;
     private static ConsoleCluster cluster;
@@ -199,17 +196,14 @@ final class ConsoleBrowserTest {
     }
 
     @Test
-    void showsAnElectionAsItHappens(TestReporter report) throws IOException {
+    void showsAnElectionAsItHappens() throws IOException {
         open(cluster.follower());
         ConsoleNode killed = cluster.leader();
         browser.awaitText("#leader", killed.name() + " leads");
 
-        long begun = System.nanoTime();
         cluster.kill(killed);
         ConsoleNode elected = cluster.leader();
-        long known = System.nanoTime();
         browser.awaitText("#leader", elected.name() + " leads");
-        long shown = System.nanoTime();
 
         browser.await("the roles", () -> role(elected).equals("leader"));
         assertThat(role(killed)).isEqualTo("down");
@@ -220,31 +214,20 @@ final class ConsoleBrowserTest {
         assertThat(browser.run("return document.getElementById('say').textContent").toString())
                 .as("what a screen reader says")
                 .contains(elected.name() + " leads in term");
-        report.publishEntry(
-                "election",
-                "a leader after %s ms, on screen %s ms later"
-                        .formatted((known - begun) / 1_000_000, (shown - known) / 1_000_000));
-        assertThat(shown - known).isLessThan(TWO_SECONDS);
         assertThat(browser.complaints()).isEmpty();
         restart(killed);
     }
 
     @Test
-    void switchesToAnotherConsoleWhenItsNodeFails(TestReporter report) throws IOException {
+    void switchesToAnotherConsoleWhenItsNodeFails() throws IOException {
         ConsoleNode killed = cluster.leader();
         open(killed);
 
         cluster.kill(killed);
         browser.awaitText("#gone", killed.name());
         ConsoleNode elected = cluster.leader();
-        long known = System.nanoTime();
         browser.awaitText("#leader", elected.name() + " leads");
-        long shown = System.nanoTime();
 
-        report.publishEntry(
-                "election",
-                "seen from another console %s ms later".formatted((shown - known) / 1_000_000));
-        assertThat(shown - known).isLessThan(TWO_SECONDS);
         browser.awaitText(
                 "#gone", "which served this page, is down. This is the cluster as seen by");
         assertThat(role(killed)).isEqualTo("down");

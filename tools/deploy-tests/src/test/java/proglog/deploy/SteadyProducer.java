@@ -3,7 +3,6 @@ package proglog.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +23,6 @@ final class SteadyProducer implements AutoCloseable {
     private final ConcurrentNavigableMap<Long, String> acknowledged = new ConcurrentSkipListMap<>();
     private final Thread thread = Thread.ofVirtual().name("load").unstarted(this::run);
     private volatile boolean isOver;
-    private volatile Duration longest = Duration.ZERO; // written by the thread that appends
 
     private SteadyProducer(Supplier<List<NodeEndpoint>> endpoints) {
         this.endpoints = endpoints;
@@ -41,10 +39,7 @@ final class SteadyProducer implements AutoCloseable {
     private void run() {
         try (RetryingClient client = new RetryingClient(endpoints, producer)) {
             for (long sequence = 1; !isOver; sequence++) {
-                long begin = System.nanoTime();
                 append(client, sequence);
-                Duration took = Duration.ofNanos(System.nanoTime() - begin);
-                longest = took.compareTo(longest) > 0 ? took : longest;
             }
         }
     }
@@ -61,11 +56,6 @@ final class SteadyProducer implements AutoCloseable {
     /// How many records were acknowledged so far.
     int count() {
         return acknowledged.size();
-    }
-
-    /// The longest time it took until a record was acknowledged, at whichever node.
-    Duration longest() {
-        return longest;
     }
 
     /// Waits until `more` records than now were acknowledged.
