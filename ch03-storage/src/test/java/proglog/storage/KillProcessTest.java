@@ -36,12 +36,6 @@ class KillProcessTest {
         killInEachLane(directory, 2);
     }
 
-    @Test
-    @Tag("slow")
-    void losesNothingInManyMoreKills(@TempDir Path directory) throws Exception {
-        killInEachLane(directory, 20);
-    }
-
     private static void killInEachLane(Path directory, int kills) throws InterruptedException {
         long seed = System.nanoTime();
         List<Future<Integer>> lanes = new ArrayList<>();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -51,12 +52,16 @@ final class KilledNodeTest {
     private ServeProcess process;
 
     @BeforeEach
-    void start() throws IOException {
+    void start(TestInfo test) throws IOException {
         agents = TestAgents.in(folder);
         kafka = new TestKafka(agents, List.of("a", "b", "c"));
         // A node whose setting differed from the others' would not stay the preferred leader.
         List.of("a", "b", "c", "d")
                 .forEach(node -> agents.settings(node).put(Setting.KAFKA_AUTO_CREATE, "1"));
+        if (test.getTags().contains("slow")) { // only that test waits for a replacement
+            List.of("a", "b", "c", "d")
+                    .forEach(node -> agents.settings(node).put(Setting.REPLACE_AFTER, "1m"));
+        }
         process = ServeProcess.start(folder, List.of(), agents.settings("a"));
     }
 
@@ -164,7 +169,7 @@ final class KilledNodeTest {
     @Test
     @Timeout(600)
     @Tag("slow") // quick: ReassignmentsTest, with a shorter timer
-    void theReplicaOfAKilledNodeIsReplacedAfterFiveMinutes() throws Exception {
+    void theReplicaOfAKilledNodeIsReplacedByTheTimer() throws Exception {
         append("kept");
         try (Proglog client = join("b", "c")) {
             TestLogs.awaitLedBy(client, "orders", "a");
@@ -174,7 +179,7 @@ final class KilledNodeTest {
             process.close();
 
             var hasMoved =
-                    Deadline.after(Duration.ofMinutes(7))
+                    Deadline.after(Duration.ofMinutes(4))
                             .poll(
                                     Duration.ofSeconds(1),
                                     () ->

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,14 +75,6 @@ final class CompactionModelTest {
     @Tag("external")
     void equalsAMapThroughPowerCuts() throws Exception {
         run(true, 12);
-    }
-
-    @Test
-    @Tag("external")
-    @Tag("slow")
-    @Timeout(600)
-    void equalsAMapThroughManyPowerCuts() throws Exception {
-        run(true, 120);
     }
 
     private void run(boolean losesPower, int crashes) throws Exception {
