@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
+import proglog.BackgroundFailures;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 
@@ -216,6 +217,24 @@ final class PeerLinkTest {
         ends.getFirst().link.send(frame(1));
         ends.getFirst().expect(List.of(frame(1)));
         assertThat(ends).hasSize(1);
+    }
+
+    @Test
+    void aBugThatEndsALinkIsCounted() throws IOException {
+        long before = BackgroundFailures.counts().getOrDefault("link-out", 0L);
+        LinkClient client =
+                closed(
+                        new LinkClient(
+                                "127.0.0.1:" + there.address().getPort(),
+                                closed(ours.peer()),
+                                "ours",
+                                _ -> {
+                                    throw new IllegalStateException("a bug");
+                                }));
+
+        client.open(Groups.NONE, End::new);
+
+        Background.until(() -> BackgroundFailures.counts().getOrDefault("link-out", 0L) > before);
     }
 
     @Test
