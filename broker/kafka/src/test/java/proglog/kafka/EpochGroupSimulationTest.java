@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.named.ScriptedGroups;
 import proglog.named.v1.GroupEntry;
@@ -28,7 +29,17 @@ final class EpochGroupSimulationTest {
 
     @Test
     void noPartitionHasTwoOwnersAndTheGroupConverges() {
-        for (long seed = 0; seed < 150; seed++) {
+        simulate(0, 10); // few enough to run for each mutant
+    }
+
+    @Test
+    @Tag("seconds")
+    void thatHoldsForManyMoreSeeds() {
+        simulate(10, 150);
+    }
+
+    private static void simulate(long first, long end) {
+        for (long seed = first; seed < end; seed++) {
             Simulation simulation = new Simulation(seed);
             for (int step = 0; step < 300; step++) {
                 simulation.disturb();

@@ -265,4 +265,24 @@ final class EpochGroupsTest {
         assertThat(error(led -> led.requireRoom(GROUP, Limits.GROUP_BYTES - 100, false)))
                 .isEqualTo(Errors.GROUP_MAX_SIZE_REACHED);
     }
+
+    @Test
+    void aMemberFetchesOffsetsOnlyInItsOwnEpoch() {
+        var _ = send(join("ann", "orders"));
+
+        assertThat(List.of(1, 2))
+                .map(epoch ->
+                        error(led ->
+                                new CommitFence(led, GROUP, "ann", null, epoch).requireMayFetch()))
+                .containsExactly(Errors.STALE_MEMBER_EPOCH, Errors.NONE);
+    }
+
+    @Test
+    void remembersThatItHasCeasedToCoordinate() {
+        assertThat(coordinator.resignedNanos()).isEmpty();
+
+        coordinator.close();
+
+        assertThat(coordinator.resignedNanos()).isPresent();
+    }
 }

@@ -3,6 +3,7 @@ package proglog.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
@@ -19,7 +20,7 @@ import proglog.named.v1.Group;
 
 final class GroupRoomTest {
 
-    private static final String MIB = "m".repeat(1 << 20);
+    private static final ByteString MIB = ByteString.copyFrom(new byte[1 << 20]);
 
     private final ScriptedGroups log = new ScriptedGroups();
     private final GroupStore store = log.store();
@@ -31,18 +32,18 @@ final class GroupRoomTest {
                 .isInstanceOf(CoordinatorLoadInProgressException.class);
     }
 
-    // Commits about 1 MiB, which stands for thousands of usual groups.
+    // Stores about 1 MiB, which stands for thousands of usual groups.
     private boolean commit(int committer, String name, Claim claim) {
-        Commit commit = Commit.newBuilder().setCommitter(committer).setMetadata(MIB).build();
+        Commit commit = Commit.newBuilder().setCommitter(committer).build();
         Errors error = Errors.INVALID_COMMIT_OFFSET_SIZE;
         if (KafkaErrors.ofGroup(
-                        () ->
-                                room.requireStored(
-                                        store, committer, name, MIB.length(), claim, error))
+                        () -> room.requireStored(store, committer, name, MIB.size(), claim, error))
                 .is(error)) {
             return false;
         }
-        var _ = store.change(1, Group.newBuilder().setName(name).putCommits(7, commit).build());
+        Group.Builder group = Group.newBuilder().setName(name).putCommits(7, commit);
+        group.getGenerationBuilder().addMembersBuilder().setSubscription(MIB);
+        var _ = store.change(1, group.build());
         log.commit();
         return true;
     }

@@ -91,4 +91,30 @@ final class MemoryPoolTest {
         revoked.getFirst().share().close();
         assertThat(waiting.granted()).isDone();
     }
+
+    @Test
+    void sharesGrowWithoutAGrantUpToHalfOfTheBudget() {
+        MemoryPool.Share share = budget.open("shop", "one", true);
+
+        assertThat(share.tryGrow(MIB)).isTrue();
+        assertThat(share.tryGrow(16 * MIB)).isTrue();
+        assertThat(share.tryGrow(16 * MIB + 1)).isFalse();
+        assertThat(share.ask(MIB)).isDone();
+        assertThat(budget.free()).isEqualTo(16 * MIB);
+    }
+
+    @Test
+    void memoryThatIsInUseMayExceedTheBudgetAndRevokesNoShareThatHasResumed() {
+        List<String> revoked = new ArrayList<>();
+        MemoryPool.Share share = budget.open("shop", "one", true);
+        share.force(32 * MIB);
+        assertThat(budget.isShort()).isFalse();
+        share.stall(() -> revoked.add("resumed"));
+        share.resume();
+
+        budget.open("shop", "other", true).force(1);
+        share.stall(() -> revoked.add("stalled"));
+
+        assertThat(revoked).containsExactly("stalled");
+    }
 }

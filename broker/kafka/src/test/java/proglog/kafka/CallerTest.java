@@ -1,0 +1,148 @@
+package proglog.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import proglog.named.StoredRules;
+import proglog.named.v1.RuleEntry;
+import proglog.security.Action;
+import proglog.security.Subject;
+
+/// Which requests a single rule admits.
+final class CallerTest {
+
+    private static final InetSocketAddress ADDRESS =
+            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 1);
+    private static final Map<String, Consumer<Caller>> REQUESTS =
+            Map.ofEntries(
+                    request("metadata", one -> one.requireToSee("a")),
+                    request("produce", one -> one.requireOnTopic("a", Action.PRODUCE)),
+                    request("fetch", one -> one.requireOnTopic("a", Action.CONSUME)),
+                    request(
+                            "settings",
+                            one ->
+                                    one.requireOnTopic(
+                                            "a", RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS)),
+                    request(
+                            "create",
+                            one ->
+                                    one.requireOnClusterOrTopic(
+                                            "a", RuleEntry.Operation.OPERATION_CREATE)),
+                    request("move", one -> one.requireToMove("a")),
+                    request("move-some", Caller::requireToMoveSome),
+                    request("configure", Caller::requireToConfigureCluster),
+                    request("acls", Caller::requireToAlterCluster),
+                    request("inspect", Caller::requireToInspect),
+                    request("broker-settings", Caller::requireToSeeClusterSettings),
+                    request("replicate", Caller::requireToReplicate),
+                    request("producer-id", Caller::requireToProduceSomewhere),
+                    request("see-group", one -> one.requireToSeeGroup("a")),
+                    request("join", one -> one.requireOnGroup("a", Action.CONSUME)),
+                    request("delete-group", one -> one.requireOnGroup("a", Action.MANAGE)),
+                    request(
+                            "configure-group",
+                            one ->
+                                    one.requireOnGroup(
+                                            "a", RuleEntry.Operation.OPERATION_ALTER_CONFIGS)),
+                    request("transact", one -> one.requireOnTransaction("a")),
+                    request("see-transaction", one -> one.requireToSeeTransaction("a")));
+
+    private static Map.Entry<String, Consumer<Caller>> request(
+            String name, Consumer<Caller> check) {
+        return Map.entry(name, check);
+    }
+
+    private static Caller with(String object, String action) {
+        return new Caller(
+                new Subject("ann"), ADDRESS, Optional.of(StoredRules.only("ann", object, action)));
+    }
+
+    private static List<String> admitted(Caller caller) {
+        List<String> admitted = new ArrayList<>();
+        REQUESTS.forEach((name, check) -> {
+            try {
+                check.accept(caller);
+                admitted.add(name);
+            } catch (AuthorizationException denial) {
+                assertThat(denial).hasMessageContaining("proglog acl add ann");
+            }
+        });
+        return admitted;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "logs/a, produce, metadata produce producer-id",
+        "logs/b, produce, producer-id",
+        "logs/a, consume, metadata fetch",
+        "logs/a, manage, metadata settings create move move-some configure",
+        "groups/a, consume, see-group join",
+        "groups/a, manage, see-group delete-group",
+        "groups/a, alter-configs, configure-group",
+        "transactions/a, produce, transact see-transaction",
+        "*, inspect, inspect",
+        "*, create, create",
+        "*, alter-configs, configure broker-settings",
+        "*, cluster-action, replicate",
+        "*, idempotent-write, producer-id",
+        "logs/cluster:access, manage, acls inspect move move-some configure"
+    })
+    void aRuleAdmitsOnlyItsRequests(String object, String action, String requests) {
+        Caller caller = with(object, action);
+
+        assertThat(admitted(caller)).containsExactlyInAnyOrder(requests.split(" ", -1));
+        assertThat(caller.listsEverything()).isEqualTo(requests.contains("inspect"));
+    }
+
+    @Test
+    void aDenialNamesTheRuleThatIsMissing() {
+        Caller caller = with("logs/b", "consume");
+
+        assertThatThrownBy(() ->
+                        caller.requireOnTopic("a", RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS))
+                .isInstanceOf(TopicAuthorizationException.class)
+                .hasMessageEndingWith("'logs/a' describe-configs");
+        assertThatThrownBy(() ->
+                        caller.requireOnGroup("a", RuleEntry.Operation.OPERATION_ALTER_CONFIGS))
+                .isInstanceOf(GroupAuthorizationException.class)
+                .hasMessageEndingWith("'groups/a' alter-configs");
+    }
+
+    @Test
+    void aConnectionHasTheRulesOfItsUserAndItsHost() {
+        EmbeddedChannel channel =
+                new EmbeddedChannel() {
+                    @Override
+                    protected SocketAddress remoteAddress0() {
+                        return ADDRESS;
+                    }
+                };
+        channel.attr(Caller.USER).set(new Subject("ann"));
+
+        assertThat(
+                        admitted(
+                                Caller.of(
+                                        channel,
+                                        Optional.of(
+                                                StoredRules.only(
+                                                        "ann", "*", "inspect from 127.0.0.1")))))
+                .containsExactly("inspect");
+        assertThat(admitted(Caller.of(channel, Optional.empty())))
+                .hasSameElementsAs(REQUESTS.keySet());
+    }
+}

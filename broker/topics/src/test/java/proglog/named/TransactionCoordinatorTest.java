@@ -1,0 +1,304 @@
+package proglog.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static proglog.named.LoneReplica.deadline;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import proglog.LogUnavailableException;
+import proglog.OutcomeUnknownException;
+import proglog.grpc.RejectedException;
+import proglog.named.v1.Commit;
+import proglog.named.v1.Group;
+import proglog.named.v1.JoinRequest;
+import proglog.named.v1.Marker;
+import proglog.named.v1.TransactionState;
+
+/// The coordinator without disks. [TransactionalReplicaTest] has it on a real replica.
+final class TransactionCoordinatorTest {
+
+    private static final int TIMEOUT_MILLIS = 600_000;
+
+    private final List<Group> committed = new CopyOnWriteArrayList<>();
+    private final TransactionStore store = new TransactionStore(committed::add);
+    private final InstantRaft engine =
+            new InstantRaft(command -> store.apply(CommandKind.content(command)));
+    private final InstantRaft guarded =
+            new InstantRaft(command -> {
+                var _ = engine.consensus().propose(1, command);
+            });
+    private final List<Marker.Kind> delivered = new CopyOnWriteArrayList<>();
+    private final AtomicLong millis = new AtomicLong(1000);
+    private final AtomicLong producerIds = new AtomicLong();
+    private TransactionCoordinator coordinator = coordinator(1 << 20);
+
+    private TransactionCoordinator coordinator(long maxBytes) {
+        return new TransactionCoordinator(
+                new TransactionCoordinator.Host(
+                        guarded.consensus(),
+                        engine.consensus(),
+                        0,
+                        producerIds::incrementAndGet,
+                        () -> Instant.ofEpochMilli(millis.get()),
+                        maxBytes),
+                store,
+                new Deliveries((request, _) -> delivered.add(request.getMarker().getKind())));
+    }
+
+    private TransactionState change(String id, Function<Transaction, TransactionState> rule) {
+        return coordinator.change(id, rule, deadline());
+    }
+
+    private void init(String id) {
+        change(id, one -> one.init(TIMEOUT_MILLIS, Optional.empty()));
+    }
+
+    private Marker join(String id) {
+        return coordinator.join(
+                JoinRequest.newBuilder()
+                        .setId(id)
+                        .setProducer(store.find(id).getProducer())
+                        .putPartitions(7, "orders")
+                        .setAdds(true)
+                        .build(),
+                deadline());
+    }
+
+    private Marker begin(String id) {
+        init(id);
+        return join(id);
+    }
+
+    private static TransactionState commit(Transaction one) {
+        return one.end(
+                one.state().getProducer(), Transaction.Result.COMMIT, Transaction.Version.TV_1);
+    }
+
+    private void sendOffset(String id, String group, long partition, int metadata) {
+        Group offsets =
+                Group.newBuilder()
+                        .setName(group)
+                        .putCommits(
+                                partition,
+                                Commit.newBuilder().setMetadata("m".repeat(metadata)).build())
+                        .build();
+        change(
+                id,
+                one ->
+                        one.commitOffsets(
+                                one.state().getProducer(), offsets, Transaction.AddMode.ADD));
+    }
+
+    private void tickUntil(BooleanSupplier condition) {
+        ScriptedNode.await(() -> {
+            coordinator.tick();
+            return condition.getAsBoolean();
+        });
+    }
+
+    @Test
+    void aCommitMovesItsOffsetsAndDeliversOneMarker() {
+        begin("app");
+        sendOffset("app", "billing", 7, 0);
+        assertThat(committed).isEmpty();
+
+        change("app", TransactionCoordinatorTest::commit);
+        assertThat(committed).map(Group::getName).containsExactly("billing");
+        ScriptedNode.await(() -> !delivered.isEmpty());
+        tickUntil(() -> store.unfinished().isEmpty());
+
+        assertThat(delivered).containsExactly(Marker.Kind.KIND_COMMIT);
+        assertThat(coordinator.all(deadline()))
+                .map(TransactionState::getPhase)
+                .containsExactly(TransactionState.Phase.PHASE_COMPLETE_COMMIT);
+    }
+
+    @Test
+    void aNewCoordinatorDeliversTheLastMarkerBeforeTheNextTransactionBegins() {
+        Marker first = begin("app");
+        TransactionState ongoing = store.find("app");
+        store.apply(
+                ongoing.toBuilder()
+                        .setRevision(ongoing.getRevision() + 1)
+                        .setPhase(TransactionState.Phase.PHASE_PREPARE_COMMIT)
+                        .build()
+                        .toByteString()
+                        .asReadOnlyByteBuffer());
+
+        assertThat(join("app").getNumber()).isEqualTo(first.getNumber() + 1);
+        assertThat(delivered).containsExactly(Marker.Kind.KIND_COMMIT);
+    }
+
+    @Test
+    void onlyAResponseThatMayBeStaleWaitsForABarrier() {
+        Marker open = begin("app");
+        assertThat(join("app")).isEqualTo(open);
+        assertThat(coordinator.resolve(open, deadline())).isEqualTo(open);
+        assertThat(guarded.barriers).hasValue(0);
+
+        assertThat(change("app", Transaction::state)).isEqualTo(store.find("app"));
+        assertThat(guarded.barriers).hasValue(1);
+        assertThatThrownBy(() -> join("unknown")).isInstanceOf(RejectedException.class);
+        assertThat(guarded.barriers).hasValue(2);
+
+        guarded.leads = false;
+        assertThatThrownBy(() -> join("app"))
+                .hasMessageContaining("not the transaction coordinator");
+    }
+
+    @Test
+    void aChangeThatLosesToAnEarlierProposalIsJudgedAgain() {
+        begin("app");
+        List<Supplier<CompletableFuture<?>>> late = new ArrayList<>();
+        TransactionCoordinator.Guard delaying =
+                proposal -> {
+                    late.add(proposal);
+                    return CompletableFuture.failedFuture(new OutcomeUnknownException("late"));
+                };
+        assertThatThrownBy(
+                        () -> coordinator.change("app", one -> one.abort(1), delaying, deadline()))
+                .isInstanceOf(OutcomeUnknownException.class);
+        TransactionCoordinator.Guard overtaken =
+                proposal -> late.getFirst().get().thenCompose(_ -> proposal.get());
+
+        assertThatThrownBy(() ->
+                        coordinator.change(
+                                "app", TransactionCoordinatorTest::commit, overtaken, deadline()))
+                .hasMessageContaining("another outcome");
+    }
+
+    @Test
+    void aFullDiskStillEndsATransaction() {
+        begin("app");
+        init("idle");
+        guarded.isAvailable = false;
+
+        assertThatThrownBy(() -> init("new")).isInstanceOf(LogUnavailableException.class);
+        assertThatThrownBy(() -> join("idle")).isInstanceOf(LogUnavailableException.class);
+        assertThat(change("app", TransactionCoordinatorTest::commit))
+                .matches(Transaction::isPrepared);
+    }
+
+    @Test
+    void abortsOnlyAnOverdueTransaction() {
+        begin("overdue");
+        millis.addAndGet(TIMEOUT_MILLIS);
+        begin("recent");
+
+        tickUntil(() ->
+                store.find("overdue").getPhase() == TransactionState.Phase.PHASE_COMPLETE_ABORT);
+
+        assertThat(store.unfinished()).map(TransactionState::getId).containsExactly("recent");
+        assertThat(delivered).containsExactly(Marker.Kind.KIND_ABORT);
+    }
+
+    @Test
+    void anOperatorAbortsOnlyTheTransactionOfTheProducerThatItNames() {
+        Marker open = begin("app");
+        Marker abort = open.toBuilder().setKind(Marker.Kind.KIND_ABORT).build();
+
+        var _ = coordinator.resolve(abort.toBuilder().clearProducer().build(), deadline());
+        assertThat(store.find("app")).matches(Transaction::isOngoing);
+
+        var _ = coordinator.resolve(abort, deadline());
+        assertThat(coordinator.resolve(open, deadline()).getKind())
+                .isEqualTo(Marker.Kind.KIND_ABORT);
+    }
+
+    @Test
+    void aCommitBringsNoDeletedOffsetBack() {
+        begin("app");
+        sendOffset("app", "billing", 7, 0);
+        sendOffset("app", "billing", 8, 0);
+        sendOffset("app", "shipping", 7, 0);
+
+        coordinator.deleteOffsets(
+                Group.newBuilder().setName("billing").addForgotten(7).build(),
+                Runnable::run,
+                deadline());
+        coordinator.deleteOffsets(
+                Group.newBuilder().setName("shipping").setIsDeleted(true).build(),
+                Runnable::run,
+                deadline());
+        change("app", TransactionCoordinatorTest::commit);
+
+        assertThat(committed).hasSize(1);
+        assertThat(committed.getFirst().getCommitsMap()).containsOnlyKeys(8L);
+    }
+
+    @Test
+    void anIdExpiresAfterAWeekAndFreesItsMemory() throws IOException {
+        init("idle");
+        begin("open");
+        millis.addAndGet(Duration.ofDays(6).toMillis());
+        coordinator.sweep();
+        store.restore(store.snapshot());
+        assertThat(store.finishedBytes())
+                .isEqualTo(256 + 3L * store.find("idle").getSerializedSize());
+
+        millis.addAndGet(Duration.ofDays(1).toMillis());
+        coordinator.sweep();
+
+        assertThat(store.finishedBytes()).isZero();
+        assertThat(store.unfinishedBytes()).isEqualTo(TransactionStore.bytes(store.find("open")));
+        store.restore(new byte[0]);
+        assertThat(store.unfinished()).isEmpty();
+    }
+
+    @Test
+    void aNewIdWaitsUntilTheIdsThatHaveBeenIdleLongestAreEvicted() {
+        for (int i = 10; i < 26; i++) {
+            millis.incrementAndGet();
+            init("job-" + i);
+        }
+        coordinator = coordinator(store.finishedBytes());
+        init("job-26");
+        coordinator.sweep();
+        assertThatThrownBy(() -> init("job-27")).hasMessageContaining("a new one waits");
+
+        millis.addAndGet(Duration.ofMinutes(1).toMillis());
+        tickUntil(() -> store.all().size() <= 14);
+
+        assertThat(store.all())
+                .map(TransactionState::getId)
+                .hasSize(14)
+                .doesNotContain("job-10", "job-11", "job-12");
+    }
+
+    @Test
+    void evictionBeginsBeforeTheLimit() {
+        init("app");
+        long used = store.finishedBytes();
+
+        assertThat(new TransactionRoom(store, used + used / 20).isCrowded()).isTrue();
+        assertThat(new TransactionRoom(store, used + used / 10).isCrowded()).isFalse();
+    }
+
+    @Test
+    void largeTransactionsAreRejectedBeforeSmallOnes() {
+        begin("large");
+        assertThatThrownBy(() -> sendOffset("large", "billing", 7, 1 << 20))
+                .hasMessageContaining("are limited to");
+        sendOffset("large", "billing", 7, 5000);
+        coordinator = coordinator(store.unfinishedBytes());
+        sendOffset("large", "billing", 8, 0);
+
+        assertThatThrownBy(() -> sendOffset("large", "billing", 9, 0))
+                .hasMessageContaining("open transactions take");
+        begin("small");
+        coordinator = coordinator(store.unfinishedBytes() / 2);
+        assertThatThrownBy(() -> begin("another")).hasMessageContaining("open transactions take");
+    }
+}
