@@ -17,9 +17,10 @@
 
   <properties>
     <tests.host>ch10-deploy</tests.host>
-    <pit.classes>*.ActiveProducer,*.BatchTable,*.Catalogue,*.CatchUp,*.ElectionTurns,*.History,*.KafkaBatch,*.PartitionNames,*.Placement,*.ReplicaSet,*.Sequences,*.Sequences$*,*.TimeIndex,*.VoterStep</pit.classes>
+    <pit.classes>*.AccessService,*.AccessVersion,*.ActiveProducer,*.Agenda,*.Agenda$*,*.Alarms,*.Alarms$*,*.BatchTable,*.BatchTable$*,*.Batching,*.Catalogue,*.CatchUp,*.CatchUp$*,*.ClusterAcl,*.Committed,*.Decision,*.Deliveries,*.EarlyCall,*.ElectionTurns,*.Explanation,*.Explanation$*,*.FileRules,*.GroupDescriptions,*.GroupOwners,*.GroupStore,*.GroupStore$*,*.History,*.IdleIds,*.KafkaBatch,*.Lane,*.Lane$*,*.Lanes,*.Markers,*.OffsetRanges,*.Origin,*.PartitionNames,*.PartitionTransactions,*.PartitionTransactions$*,*.Passwords,*.Permission,*.Placement,*.Principal,*.RecentAborts,*.RecentAborts$*,*.ReconcileQueue,*.ReconcileQueue$*,*.ReplicaSet,*.Rest,*.Rosters,*.Rosters$*,*.Rule,*.RuleChanges,*.RuleChecks,*.RuleIndex,*.RuleIndex$*,*.RuleLines,*.Sequences,*.Sequences$*,*.StoredAccess,*.StoredAccess$*,*.TimeIndex,*.TimeIndex$*,*.Transaction,*.Transaction$*,*.TransactionCoordinator,*.TransactionCoordinator$*,*.TransactionRoom,*.TransactionStore,*.Urgency,*.VoterStep,*.VoterStep$*</pit.classes>
     <pit.score>85</pit.score>
-    <pit.excludedTests>*CompactionModelTest,*CleanerTest,*ReconcilerTest,*ReplicaLifecycleTest</pit.excludedTests>
+    <pit.processes>4</pit.processes>
+    <pit.excludedTests>*MandateTest,*PartitionTest,*ReassignmentsTest,*RegistrationTest,*TransactionalReplicaTest</pit.excludedTests>
   </properties>
 
   <dependencies>
