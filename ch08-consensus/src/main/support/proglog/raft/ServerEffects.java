@@ -58,14 +58,21 @@ final class ServerEffects implements RaftServer.Host {
         count++;
         Message sent = message;
         if (message instanceof AppendEntries request) {
-            leaderTerm = request.term();
+            actsAsLeader(request.term());
             sent = withOwnList(request);
         } else if (message instanceof InstallSnapshot) {
-            leaderTerm = message.term();
+            actsAsLeader(message.term());
         } else if (message instanceof RequestVote) {
             candidateTerm = message.term();
         }
         (isWriting() ? messagesOnceStored : messages).add(new OutgoingMessage(to, sent));
+    }
+
+    // A leader that puts a wrong term into a request still leads its own.
+    private void actsAsLeader(long ofTerm) {
+        if (leaderTerm != term) {
+            leaderTerm = ofTerm;
+        }
     }
 
     // The server may have passed a view of its log, which changes while the message waits.
