@@ -31,7 +31,8 @@ public record AppendEntries(
     ///
     /// @param term currentTerm, for leader to update itself
     /// @param success true if follower contained entry matching prevLogIndex and prevLogTerm
-    /// @param matchIndex the two logs match up to this index; without success, they may
+    /// @param matchIndex with success, the request has proven the two logs equal up to this index.
+    ///   In a rejection it is free for a hint of the design's choice, and acknowledges nothing
     /// @param call number of the call that this answers
     public record Reply(long term, String from, boolean success, long matchIndex, long call)
             implements Message.Reply {}
