@@ -255,7 +255,7 @@ final class Probes {
         // A snapshot needs applied entries, and a design may apply them on its next tick.
         Probe then(ClusterStep step) {
             if (step instanceof ClusterStep.TakeSnapshot || step instanceof ClusterStep.SaveState) {
-                then(new ClusterStep.Tick("a"));
+                tick();
             } else if (step instanceof ClusterStep.Deliver(_, InstallSnapshot _)) {
                 then(new ClusterStep.Tick("c"));
             }
@@ -267,9 +267,13 @@ final class Probes {
             return then(new ClusterStep.Wake("a"));
         }
 
+        Probe tick() {
+            return then(new ClusterStep.Tick("a"));
+        }
+
         Probe ticks() {
             for (int i = 0; i < TICKS; i++) {
-                then(new ClusterStep.Tick("a"));
+                tick();
             }
             return this;
         }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftServer;
 
@@ -37,7 +38,17 @@ public final class Simulator {
 
     /// The first scripted run that fails.
     public Optional<Run> findInScripts() {
-        return fromAllOrigins(subject).entrySet().stream()
+        return findIn(Simulator::scripts);
+    }
+
+    /// A short run that fails, among those that combine all roles, messages and logs. Ask this
+    /// last: the other runs tell plainer stories.
+    public Optional<Run> findInCombinations() {
+        return findIn(Simulator::combinations);
+    }
+
+    private Optional<Run> findIn(Function<Subject, Map<String, Script>> scripts) {
+        return fromAllOrigins(subject, scripts).entrySet().stream()
                 .flatMap(one -> failureOf(one.getKey(), one.getValue()).stream())
                 .findFirst();
     }
@@ -61,7 +72,7 @@ public final class Simulator {
         if (script == null) {
             throw new IllegalArgumentException(
                     "there is no run '%s': give a seed, or one of %s"
-                            .formatted(name, scripts(subject).keySet()));
+                            .formatted(name, named(subject).keySet()));
         }
         return failureOf(name, script).orElseGet(() -> new Run(name, script.story()));
     }
@@ -74,17 +85,18 @@ public final class Simulator {
     private Map<String, Script> scriptsSoFar() {
         Map<String, Script> all = new LinkedHashMap<>();
         for (Milestone earlier : EnumSet.range(Milestone.ELECTIONS, subject.scope())) {
-            all.putAll(fromAllOrigins(subject.at(earlier)));
+            all.putAll(fromAllOrigins(subject.at(earlier), Simulator::named));
         }
         return all;
     }
 
     // Each script from each origin, the small numbers first: `late-vote`, `late-vote@1000`.
-    private static Map<String, Script> fromAllOrigins(Subject subject) {
+    private static Map<String, Script> fromAllOrigins(
+            Subject subject, Function<Subject, Map<String, Script>> scripts) {
         Map<String, Script> all = new LinkedHashMap<>();
         for (Origin origin : Origin.all(subject.scope().includes(Milestone.SNAPSHOTS))) {
             String suffix = origin.equals(Origin.ZERO) ? "" : "@" + origin.term();
-            scripts(subject.from(origin)).forEach((name, one) -> all.put(name + suffix, one));
+            scripts.apply(subject.from(origin)).forEach((name, one) -> all.put(name + suffix, one));
         }
         return all;
     }
@@ -95,6 +107,18 @@ public final class Simulator {
         all.putAll(Race.of(subject));
         all.putAll(Succession.of(subject));
         all.putAll(Costs.of(subject));
+        return all;
+    }
+
+    private static Map<String, Script> combinations(Subject subject) {
+        Map<String, Script> all = new LinkedHashMap<>(Encounters.of(subject));
+        all.putAll(Divergence.of(subject));
+        return all;
+    }
+
+    private static Map<String, Script> named(Subject subject) {
+        Map<String, Script> all = new LinkedHashMap<>(scripts(subject));
+        all.putAll(combinations(subject));
         return all;
     }
 

@@ -107,6 +107,11 @@ final class SnapshotRules {
         long index = request.lastIncludedIndex();
         Snapshot written = move.raft.log().snapshot();
         if (request.term() < move.term) {
+            move.require(
+                    written.equals(move.snapshot),
+                    "takes a snapshot from a request of the earlier term %s. Such a request changes"
+                            + " nothing.",
+                    request.term());
             return; // the rules for all requests apply
         }
         move.require(

@@ -1,10 +1,8 @@
 package proglog.raft.sim;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import proglog.raft.AppendEntries;
@@ -43,24 +41,14 @@ final class Succession {
     /// The script of the subject's scope, by its name; none before logs can differ.
     static Map<String, Script> of(Subject subject) {
         return subject.scope().includes(Milestone.LOG_REPAIR)
-                ? Map.of("many-terms", new Runs(subject))
+                ? Map.of("many-terms", new Sweep(() -> scripts(subject)))
                 : Map.of();
     }
 
-    private record Runs(Subject subject) implements Script {
-
-        @Override
-        public Optional<FailedRun> run() {
-            return LongStream.range(0, RUNS)
-                    .mapToObj(seed -> new Succession(subject, seed).script().run())
-                    .flatMap(Optional::stream)
-                    .min(Comparator.comparingInt(failure -> failure.steps().size()));
-        }
-
-        @Override
-        public Story story() {
-            return new Succession(subject, 0).script().story();
-        }
+    private static List<Script> scripts(Subject subject) {
+        return LongStream.range(0, RUNS)
+                .mapToObj(seed -> new Succession(subject, seed).script())
+                .toList();
     }
 
     private Script script() {

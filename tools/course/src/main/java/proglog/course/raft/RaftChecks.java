@@ -45,6 +45,12 @@ public abstract class RaftChecks {
     }
 
     @Test
+    void followsTheRulesInAllCombinations() throws IOException {
+        requireNoEarlierFailure();
+        requireNone(simulator.findInCombinations());
+    }
+
+    @Test
     void repeatsARunFromItsSeed() {
         requireNoEarlierFailure();
         if (!simulator.run("1").text().equals(simulator.run("1").text())) {

@@ -94,7 +94,11 @@ public record Replays(RaftServer.Factory factory, Consumer<RaftServer> beforeThe
 
     private static Optional<Simulator.Run> find(Simulator simulator, String name) {
         return switch (name) {
-            case "search" -> simulator.findInScripts().or(() -> simulator.findInSeeds(SEEDS));
+            case "search" ->
+                    simulator
+                            .findInScripts()
+                            .or(() -> simulator.findInSeeds(SEEDS))
+                            .or(simulator::findInCombinations);
             case "harm" -> simulator.untilHarm().findInSeeds(SEEDS);
             default -> Optional.of(simulator.run(name));
         };
