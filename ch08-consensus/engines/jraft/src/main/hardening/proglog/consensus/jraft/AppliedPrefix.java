@@ -29,8 +29,8 @@ record AppliedPrefix(LongSupplier lastIndex, LongUnaryOperator terms) {
 
     /// Of `node`, which has started. The node's own getter of the index would wait for its lock.
     static AppliedPrefix of(NodeImpl node) {
-        var applier = (FSMCaller) PrivateField.read(node, "fsmCaller");
-        var log = (LogManager) PrivateField.read(node, "logManager");
+        var applier = (FSMCaller) PrivateMember.FSM_CALLER.get(node);
+        var log = (LogManager) PrivateMember.LOG_MANAGER.get(node);
         return new AppliedPrefix(applier::getLastAppliedIndex, log::getTerm);
     }
 

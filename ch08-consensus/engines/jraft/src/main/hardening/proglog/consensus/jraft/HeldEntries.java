@@ -27,19 +27,19 @@ final class HeldEntries {
 
     private HeldEntries(JRaftNode raft, LongPredicate isNeeded) {
         this.raft = raft;
-        this.manager = (LogManager) PrivateField.read(raft.node(), "logManager");
-        this.known = (LogId) PrivateField.read(manager, "lastSnapshotId");
+        this.manager = (LogManager) PrivateMember.LOG_MANAGER.get(raft.node());
+        this.known = (LogId) PrivateMember.LAST_SNAPSHOT.get(manager);
         this.isNeeded = isNeeded;
     }
 
     /// Holds the entries of `raft`, which has started, while `isNeeded` accepts their index.
     static void install(JRaftNode raft, LongPredicate isNeeded) {
         HeldEntries held = new HeldEntries(raft, isNeeded);
-        PrivateField log =
-                PrivateField.of(PrivateField.read(raft.node(), "snapshotExecutor"), "logManager");
-        log.override("setSnapshot", meta -> held.taken((SnapshotMeta) meta[0]));
-        log.override("clearBufferedLogs", _ -> held.takenAgain());
-    }
+        Object snapshots = PrivateMember.SNAPSHOT_EXECUTOR.get(raft.node());
+PrivateMember log = PrivateMember.SNAPSHOT_LOG_MANAGER;
+log.override(snapshots, PrivateMember.SET_SNAPSHOT, meta -> held.taken((SnapshotMeta) meta[0]));
+log.override(snapshots, PrivateMember.CLEAR_BUFFERED_LOGS, _ -> held.takenAgain());
+}
 
     // It releases the entries up to the known snapshot. To send the entry after that snapshot,
     // JRaft needs the term of the snapshot's last entry, too.

@@ -20,7 +20,6 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.alipay.sofa.jraft.util.Utils;
 import com.google.protobuf.Message;
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -46,10 +45,8 @@ final class LockedNode extends NodeImpl {
     private static final long CHANGE_MILLIS = 5_000;
     private static final ScopedValue<Boolean> CONFIRMING_READ = ScopedValue.newInstance();
     private static final ScopedValue<Duration> ALLOWED_SILENCE = ScopedValue.newInstance();
-    private static final Method CHECK_QUORUM =
-            PrivateField.method(NodeImpl.class, "handleStepDownTimeout");
-
-    private final Set<CatchUpWatch> watches = ConcurrentHashMap.newKeySet();
+    
+private final Set<CatchUpWatch> watches = ConcurrentHashMap.newKeySet();
     private volatile Configuration voters = new Configuration(); // any thread may replace it
 
     private volatile boolean isStopping; // only ever becomes true
@@ -74,10 +71,8 @@ final class LockedNode extends NodeImpl {
                         .call(() -> super.init(options));
         if (hasStarted) {
             applied = AppliedPrefix.of(this);
-            var group = (ReplicatorGroup) PrivateField.read(this, "replicatorGroup");
-            PrivateField.of(this, "replicatorGroup")
-                    .overrideResult(
-                            "getLastRpcSendTimestamp",
+            var group = (ReplicatorGroup) PrivateMember.REPLICATORS.get(this);
+            PrivateMember.REPLICATORS.overrideResult(this, PrivateMember.LAST_CONTACT,
                             peer -> heardMillis(group, (PeerId) peer[0]));
         }
         return hasStarted;
@@ -103,16 +98,10 @@ final class LockedNode extends NodeImpl {
     /// election timeout. It waits for the lock.
     void checkQuorum(Duration silence) {
         ScopedValue.where(ALLOWED_SILENCE, silence)
-                .run(() -> {
-                    try {
-                        CHECK_QUORUM.invoke(this);
-                    } catch (ReflectiveOperationException failure) {
-                        throw new IllegalStateException("the quorum was not checked", failure);
-                    }
-                });
-    }
+                .run(() -> PrivateMember.CHECK_QUORUM.call(this));
+}
 
-    /// The watches of nodes that are about to become voters. JRaft takes a node that one of them
+/// The watches of nodes that are about to become voters. JRaft takes a node that one of them
     /// vouches for as responsive.
     Set<CatchUpWatch> watches() {
         return watches;
@@ -197,7 +186,8 @@ final class LockedNode extends NodeImpl {
     public @Nullable Message handleInstallSnapshot(
             InstallSnapshotRequest offer, RpcRequestClosure done) {
         // JRaft would fail a retry of the offer with a NullPointerException.
-        if ((boolean) PrivateField.read(this, "snapshotExecutor", "loadingSnapshot")) {
+        Object snapshots = PrivateMember.SNAPSHOT_EXECUTOR.get(this);
+if ((boolean) PrivateMember.IS_LOADING_SNAPSHOT.get(snapshots)) {
             return ErrorResponse.newBuilder()
                     .setErrorCode(RaftError.EBUSY.getNumber())
                     .setErrorMsg("it is loading a snapshot")
@@ -219,8 +209,7 @@ final class LockedNode extends NodeImpl {
     /// Lets [GroupThreads] do the work of the node's own threads; after the start.
     void shareThreads() {
         // JRaft's pool for the responses of one node has a queue of 40 KiB.
-        Object calls = getRpcService();
-        PrivateField.of(calls, "rpcExecutor").set(GroupThreads.RESPONSES);
+        PrivateMember.RESPONSE_POOL.set(getRpcService(), CallbackPool.SHARED);
         afterStop = PooledQueue.replaceThreadsOf(this, quiescence);
     }
 

@@ -121,6 +121,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
             Function<Bytes, Measure> measure)
             throws IOException {
         JRaftOptions.size();
+PrivateMember.requireAll();
         PeerId self = JRaftOptions.peer(config.self());
         new DirectoryOwner(network.clusterId(), config.self().name()).claim(config.directory());
         // An earlier process may have renamed the last snapshot without a sync. JRaft deletes the
@@ -168,7 +169,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 
     void start(StateMachine applier) throws IOException {
         options.setFsm(applier);
-        GroupThreads.register(node.getGroupId(), isShared);
+        CallbackPool.register(node.getGroupId(), isShared);
         NodeManager.getInstance().addAddress(self().getEndpoint());
         try {
             init();

@@ -1,13 +1,7 @@
 package proglog.consensus.jraft;
 
-import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
-import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -40,62 +34,18 @@ final class GroupThreads {
                     Duration.ofMillis(20));
 
     /// For whatever else waits for the disk, such as a vote. Each task gets a thread at once.
-    static final Executor BLOCKING = new Callbacks("raft-io-", WORKERS);
-
-    /// [#BLOCKING] for a group's client, which shuts its pool down when the group stops.
-    static final ThreadPoolExecutor RESPONSES =
-            new ThreadPoolExecutor(0, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>()) {
-                @Override
-                public void execute(Runnable task) {
-                    BLOCKING.execute(task);
-                }
-
-                @Override
-                public void shutdown() {
-                    // Other groups go on using it.
-                }
-            };
-
-    // One thread sends a new entry of the cluster's own group to all followers.
-    private static final Callbacks OWN =
-            new Callbacks("raft-callback-", new Workers("raft-sender", 1, Duration.ofMillis(100)));
-    private static final Set<String> REGISTERED = ConcurrentHashMap.newKeySet();
+    static final Executor BLOCKING = unbounded("raft-io-");
 
     private GroupThreads() {}
 
-    /// Makes JRaft run the callbacks of `group` here.
-    static void register(String group, boolean isShared) {
-        if (REGISTERED.add(group)) {
-            ThreadPoolsFactory.registerThreadPool(group, isShared ? (Callbacks) BLOCKING : OWN);
-        }
-    }
-
-    // A thread for each callback, for JRaft loses one that finds none.
-    private static final class Callbacks extends ThreadPoolExecutor {
-
-        private static final long IDLE_SECONDS = 10;
-
-        private final Executor senders;
-
-        Callbacks(String name, Executor senders) {
-            super(
-                    0,
-                    Integer.MAX_VALUE,
-                    IDLE_SECONDS,
-                    TimeUnit.SECONDS,
-                    new SynchronousQueue<>(),
-                    Thread.ofPlatform().daemon().name(name, 0).factory());
-            this.senders = senders;
-        }
-
-        // The log's own tasks send new entries to a follower, but for one that ends the log's
-        // queue.
-        @Override
-        public Future<?> submit(Runnable task) {
-            FutureTask<?> result = new FutureTask<>(task, true);
-            (task.getClass().getNestHost() == LogManagerImpl.class ? senders : this)
-                    .execute(result);
-            return result;
-        }
+    /// A pool that has a thread for each task at once.
+    static Executor unbounded(String name) {
+        return new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                10,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                Thread.ofPlatform().daemon().name(name, 0).factory());
     }
 }

@@ -41,17 +41,17 @@ final class PooledQueue implements WaitStrategy {
     private volatile boolean isStopped; // set once
 
     @SuppressWarnings("unchecked") // the handlers get only the events of their own queue
-    private PooledQueue(Object owner, String name, Workers pool, Runnable beforeTurn) {
-        this.disruptor = (Disruptor<?>) PrivateField.read(owner, name);
-        Object processor =
-                PrivateField.read(
-                        only(PrivateField.read(disruptor, "consumerRepository")), "eventprocessor");
-        this.sequencer = (Sequencer) PrivateField.read(disruptor.getRingBuffer(), "sequencer");
+    private PooledQueue(Object queue, PrivateMember event, Workers pool, Runnable beforeTurn) {
+        this.disruptor = (Disruptor<?>) queue;
+        Object consumer = only(PrivateMember.QUEUE_CONSUMERS.get(disruptor));
+        Object processor = PrivateMember.EVENT_PROCESSOR.get(consumer);
+        Object executor = PrivateMember.QUEUE_EXECUTOR.get(disruptor);
+        this.sequencer = (Sequencer) PrivateMember.RING_SEQUENCER.get(disruptor.getRingBuffer());
         this.handled = ((EventProcessor) processor).getSequence();
-        this.handler = (EventHandler<Object>) PrivateField.read(processor, "eventHandler");
-        this.failures = (ExceptionHandler<Object>) PrivateField.read(processor, "exceptionHandler");
-        this.former = (Thread) only(PrivateField.read(disruptor, "executor", "threads"));
-        this.ring = SparseRing.install(disruptor.getRingBuffer());
+        this.handler = (EventHandler<Object>) PrivateMember.EVENT_HANDLER.get(processor);
+        this.failures = (ExceptionHandler<Object>) PrivateMember.EXCEPTION_HANDLER.get(processor);
+        this.former = (Thread) only(PrivateMember.EXECUTOR_THREADS.get(executor));
+        this.ring = SparseRing.install(disruptor.getRingBuffer(), event::create);
         this.pool = pool;
         this.beforeTurn = beforeTurn;
     }
@@ -63,27 +63,36 @@ final class PooledQueue implements WaitStrategy {
     /// Moves all work of `node`, which has started, to [GroupThreads]. The result stops that work,
     /// after the node's shutdown.
     static Runnable replaceThreadsOf(NodeImpl node, Quiescence quiescence) {
-        FSMCaller applier = (FSMCaller) PrivateField.read(node, "fsmCaller");
-        var reads = (ReadOnlyServiceImpl) PrivateField.read(node, "readOnlyService");
-        PrivateField applying =
-                PrivateField.of(applier, "fsmThread"); // only it may take a snapshot at once
+        FSMCaller applier = (FSMCaller) PrivateMember.FSM_CALLER.get(node);
+        var reads = (ReadOnlyServiceImpl) PrivateMember.READ_SERVICE.get(node);
+        Object log = PrivateMember.LOG_MANAGER.get(node);
+        // Only the thread that applies may take a snapshot at once.
+        Runnable becomeApplier =
+                () -> PrivateMember.APPLY_THREAD.set(applier, Thread.currentThread());
         List<PooledQueue> queues =
                 List.of(
-                        new PooledQueue(node, "applyDisruptor", GroupThreads.WORKERS, () -> {}),
                         new PooledQueue(
-                                PrivateField.read(node, "logManager"),
-                                "disruptor",
+                                PrivateMember.PROPOSAL_QUEUE.get(node),
+                                PrivateMember.PROPOSAL_EVENT,
+                                GroupThreads.WORKERS,
+                                () -> {}),
+                        new PooledQueue(
+                                PrivateMember.WRITE_QUEUE.get(log),
+                                PrivateMember.WRITE_EVENT,
                                 GroupThreads.WRITERS,
                                 () -> {}),
                         new PooledQueue(
-                                applier,
-                                "disruptor",
+                                PrivateMember.APPLY_QUEUE.get(applier),
+                                PrivateMember.APPLY_EVENT,
                                 GroupThreads.WORKERS,
-                                () -> applying.set(Thread.currentThread())),
+                                becomeApplier),
                         new PooledQueue(
-                                reads, "readIndexDisruptor", GroupThreads.WORKERS, () -> {}));
+                                PrivateMember.READ_QUEUE.get(reads),
+                                PrivateMember.READ_EVENT,
+                                GroupThreads.WORKERS,
+                                () -> {}));
         queues.forEach(PooledQueue::start);
-        ((ExecutorService) PrivateField.read(reads, "scheduledExecutorService")).shutdown();
+        ((ExecutorService) PrivateMember.READ_TIMER.get(reads)).shutdown();
         // It completes the reads that an installed snapshot has overtaken.
         Runnable stopTimer =
                 quiescence.whileAwake(() ->
@@ -102,7 +111,7 @@ final class PooledQueue implements WaitStrategy {
     }
 
     private void start() {
-        PrivateField.of(sequencer, "waitStrategy").set(this);
+        PrivateMember.WAIT_STRATEGY.set(sequencer, this);
         GroupThreads.BLOCKING.execute(this::takeOver);
     }
 

@@ -20,7 +20,7 @@ final class ReleasedEntries {
 
     /// Those of `node`, which has been started.
     static ReleasedEntries of(NodeImpl node) {
-        return new ReleasedEntries((LogManager) PrivateField.read(node, "logManager"));
+        return new ReleasedEntries((LogManager) PrivateMember.LOG_MANAGER.get(node));
     }
 
     /// The first index that JRaft may still read.

@@ -14,8 +14,6 @@ import com.google.protobuf.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -79,8 +77,7 @@ final class SnapshotSource extends LocalSnapshotReader {
 
     /// The transfer at `uri`, which this process offers.
     static SnapshotTransfer transfer(String uri) {
-        var readers = (Map<?, ?>) PrivateField.read(FileService.getInstance(), "fileReaderMap");
-        return (SnapshotTransfer) Objects.requireNonNull(readers.get(readerId(uri)));
+        return (SnapshotTransfer) FileReaders.find(readerId(uri));
     }
 
     /// Opens this snapshot once more, if a follower is fetching it. Any thread may call this.

@@ -7,8 +7,8 @@ import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.SequenceBarrier;
 import com.lmax.disruptor.Sequencer;
-import java.lang.reflect.Constructor;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Lets a Disruptor's ring give up its events, and creates each again when its slot is claimed.
@@ -21,23 +21,18 @@ final class SparseRing implements Sequencer {
     private final Sequencer sequencer;
     private final @Nullable Object[] slots; // written under this
     private final int padding;
-    private final Constructor<?> events;
+    private final Supplier<Object> events;
 
-    private SparseRing(RingBuffer<?> ring) {
-        this.sequencer = (Sequencer) PrivateField.read(ring, "sequencer");
-        this.slots = (Object[]) PrivateField.read(ring, "entries");
+    private SparseRing(RingBuffer<?> ring, Supplier<Object> events) {
+        this.sequencer = (Sequencer) PrivateMember.RING_SEQUENCER.get(ring);
+        this.slots = (Object[]) PrivateMember.RING_SLOTS.get(ring);
         this.padding = (slots.length - ring.getBufferSize()) / 2;
-        try {
-            this.events = ring.get(0).getClass().getDeclaredConstructor();
-            events.setAccessible(true);
-        } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("this version of JRaft is not known", e);
-        }
+        this.events = events;
     }
 
-    static SparseRing install(RingBuffer<?> ring) {
-        SparseRing sparse = new SparseRing(ring);
-        PrivateField.of(ring, "sequencer").set(sparse);
+    static SparseRing install(RingBuffer<?> ring, Supplier<Object> events) {
+        SparseRing sparse = new SparseRing(ring, events);
+        PrivateMember.RING_SEQUENCER.set(ring, sparse);
         return sparse;
     }
 
@@ -53,18 +48,10 @@ final class SparseRing implements Sequencer {
         for (long claimed = last - count + 1; claimed <= last; claimed++) {
             int slot = padding + (int) (claimed & (getBufferSize() - 1));
             if (slots[slot] == null) {
-                slots[slot] = newEvent();
+                slots[slot] = events.get();
             }
         }
         return last;
-    }
-
-    private Object newEvent() {
-        try {
-            return events.newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     @Override

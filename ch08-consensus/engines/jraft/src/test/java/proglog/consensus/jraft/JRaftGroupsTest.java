@@ -3,6 +3,7 @@ package proglog.consensus.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -128,10 +129,9 @@ final class JRaftGroupsTest {
     void everyReplicaAppliesInOrderAfterItsOwnThreadsHaveEnded() {
         List<String> texts = IntStream.range(0, 200).mapToObj(i -> "text " + i).toList();
         for (TestNode member : groups.getFirst()) {
-            var threads =
-                    (Queue<?>)
-                            PrivateField.read(
-                                    raft(member), "fsmCaller", "disruptor", "executor", "threads");
+            Object applier = PrivateMember.FSM_CALLER.get(raft(member));
+Object executor = PrivateMember.QUEUE_EXECUTOR.get(PrivateMember.APPLY_QUEUE.get(applier));
+var threads = (Queue<?>) PrivateMember.EXECUTOR_THREADS.get(executor);
             Background.until(() -> !((Thread) threads.element()).isAlive());
         }
 
@@ -222,7 +222,7 @@ final class JRaftGroupsTest {
         List<Lock> locks =
                 blocked.stream()
                         .flatMap(group -> group.stream().skip(1))
-                        .map(member -> (Lock) PrivateField.read(raft(member), "writeLock"))
+                        .map(member -> (Lock) Fields.read(NodeImpl.class, "writeLock", raft(member)))
                         .toList();
         List<CompletableFuture<?>> waiting = new ArrayList<>();
         locks.forEach(Lock::lock);

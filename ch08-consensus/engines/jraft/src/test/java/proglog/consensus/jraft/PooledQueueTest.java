@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alipay.sofa.jraft.core.FSMCallerImpl;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadOnlyServiceImpl;
+import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.dsl.Disruptor;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,20 +21,23 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.consensus.TestNode;
 
-/// The node is a fake that has real Disruptor queues, in fields with JRaft's names.
+/// The node has not started, and has the test's Disruptor queues in place of its own.
 final class PooledQueueTest {
 
-    private final FakeNode node = new FakeNode();
-    private final Events proposals = node.applyDisruptor;
-    private final Events writes = node.logManager.disruptor();
-    private final Events commits = node.fsmCaller.disruptor;
-    private final List<Events> queues =
-            List.of(proposals, writes, commits, node.readOnlyService.readIndexDisruptor);
-    private final CompletableFuture<Void> lock = new CompletableFuture<>();
+    private final NodeImpl node = new NodeImpl();
+private final FSMCallerImpl applier = new FSMCallerImpl();
+private final ExecutorService readTimer = Executors.newSingleThreadScheduledExecutor();
+private final Events proposals = Events.started();
+private final Events writes = Events.started();
+private final Events commits = Events.started();
+private final Events reads = Events.started();
+private final List<Events> queues = List.of(proposals, writes, commits, reads);
+private final CompletableFuture<Void> lock = new CompletableFuture<>();
     private Runnable stop = () -> {};
 
     @BeforeAll
@@ -38,7 +45,21 @@ final class PooledQueueTest {
         JRaftOptions.size();
     }
 
-    @AfterEach
+    @BeforeEach
+void assembleNode() {
+var log = new LogManagerImpl();
+var readService = new ReadOnlyServiceImpl();
+PrivateMember.LOG_MANAGER.set(node, log);
+PrivateMember.FSM_CALLER.set(node, applier);
+PrivateMember.READ_SERVICE.set(node, readService);
+PrivateMember.PROPOSAL_QUEUE.set(node, proposals);
+PrivateMember.WRITE_QUEUE.set(log, writes);
+PrivateMember.APPLY_QUEUE.set(applier, commits);
+PrivateMember.READ_QUEUE.set(readService, reads);
+PrivateMember.READ_TIMER.set(readService, readTimer);
+}
+
+@AfterEach
     void stopNode() {
         lock.complete(null);
         awaitEndOfOwnThreads();
@@ -49,7 +70,7 @@ final class PooledQueueTest {
     void endsTheTimerForReads() {
         replaceThreads();
 
-        assertThat(node.readOnlyService.scheduledExecutorService.isShutdown()).isTrue();
+        assertThat(readTimer.isShutdown()).isTrue();
     }
 
     @Test
@@ -99,7 +120,7 @@ final class PooledQueueTest {
 
         var isKnown =
                 CompletableFuture.supplyAsync(
-                        () -> Thread.currentThread().equals(node.fsmCaller.fsmThread),
+                        () -> Thread.currentThread().equals(PrivateMember.APPLY_THREAD.get(applier)),
                         commits::add);
 
         assertThat(TestNode.get(isKnown)).isTrue();
@@ -143,33 +164,11 @@ final class PooledQueueTest {
         queues.forEach(queue -> TestNode.get(queue.ownThreadEnded));
     }
 
-    private static final class FakeNode extends NodeImpl {
-        final Events applyDisruptor = Events.started();
-        final FakeLog logManager = new FakeLog(Events.started());
-        final FakeApplier fsmCaller = new FakeApplier();
-        final FakeReads readOnlyService = new FakeReads();
-    }
-
-    private record FakeLog(Events disruptor) {}
-
-    private static final class FakeApplier extends FSMCallerImpl {
-        final Events disruptor = Events.started();
-        volatile Thread fsmThread = Thread.currentThread();
-    }
-
-    private static final class FakeReads extends ReadOnlyServiceImpl {
-        final Events readIndexDisruptor = Events.started();
-        final ExecutorService scheduledExecutorService = Executors.newSingleThreadExecutor();
-    }
-
-    private static final class Event {
-        Runnable task = () -> {};
-    }
-
     /// A queue of eight tasks that records how they are handled.
-    private static final class Events extends Disruptor<Event> implements ExceptionHandler<Event> {
+    private static final class Events extends Disruptor<Object> implements ExceptionHandler<Object> {
 
-        final List<Long> handled = new CopyOnWriteArrayList<>();
+        final Map<Long, Runnable> tasks = new ConcurrentHashMap<>();
+final List<Long> handled = new CopyOnWriteArrayList<>();
         final List<Long> batchEnds = new CopyOnWriteArrayList<>();
         final List<Throwable> failures = new CopyOnWriteArrayList<>();
         final AtomicInteger halts = new AtomicInteger();
@@ -177,7 +176,7 @@ final class PooledQueueTest {
         volatile boolean interruptsFirstHalt;
 
         private Events(CompletableFuture<Void> ownThreadEnded) {
-            super(Event::new, 8, completing(ownThreadEnded));
+            super(Object::new, 8, completing(ownThreadEnded));
             this.ownThreadEnded = ownThreadEnded;
         }
 
@@ -201,7 +200,7 @@ final class PooledQueueTest {
         }
 
         void add(Runnable task) {
-            publishEvent((event, _) -> event.task = task);
+            publishEvent((_, sequence) -> tasks.put(sequence, task));
         }
 
         /// Adds an event, and tells which thread has handled it.
@@ -209,12 +208,12 @@ final class PooledQueueTest {
             return CompletableFuture.supplyAsync(Thread::currentThread, this::add);
         }
 
-        private void handle(Event event, long sequence, boolean endsBatch) {
+        private void handle(Object event, long sequence, boolean endsBatch) {
             if (endsBatch) {
                 batchEnds.add(sequence);
             }
             handled.add(sequence);
-            event.task.run();
+            Objects.requireNonNull(tasks.get(sequence)).run();
         }
 
         @Override
@@ -226,7 +225,7 @@ final class PooledQueueTest {
         }
 
         @Override
-        public void handleEventException(Throwable failure, long sequence, Event event) {
+        public void handleEventException(Throwable failure, long sequence, Object event) {
             failures.add(failure);
         }
 

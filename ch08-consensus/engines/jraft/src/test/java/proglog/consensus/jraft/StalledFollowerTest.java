@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -141,9 +142,9 @@ final class StalledFollowerTest {
     }
 
     private long offers() {
-        var group = (ReplicatorGroup) PrivateField.read(raft(cluster.leader()), "replicatorGroup");
+        var group = (ReplicatorGroup) PrivateMember.REPLICATORS.get(raft(cluster.leader()));
         return Optional.ofNullable(group.getReplicator(JRaftOptions.peer(follower.node())))
-                .map(id -> (long) PrivateField.read(id.getData(), "installSnapshotCounter"))
+                .map(id -> (long) Fields.read(Replicator.class, "installSnapshotCounter", id.getData()))
                 .orElse(0L);
     }
 
