@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// JRaft gives up a node when its heartbeats are late for one election timeout, as on a busy node
 /// or network, and never one that responds in time but stores nothing. So this class decides: it
 /// vouches for a connected node, until the node has stalled. Then the leader sends it no heartbeat.
-final class CatchUpWatch {
+final class CatchUpWatch implements LockedNode.Watch {
 
     private static final Logger logger = LoggerFactory.getLogger(CatchUpWatch.class);
     private static final Duration PERIOD = Duration.ofMillis(500);
@@ -51,8 +51,8 @@ final class CatchUpWatch {
         return watch;
     }
 
-    /// Whether `peer` is the watched node, and worth the wait. Any thread may ask.
-    boolean vouchesFor(PeerId peer) {
+    @Override
+public boolean vouchesFor(PeerId peer) {
         return peer.equals(added)
                 && !change.isDone()
                 && raft.calls()

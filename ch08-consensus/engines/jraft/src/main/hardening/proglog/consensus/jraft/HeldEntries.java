@@ -1,5 +1,6 @@
 package proglog.consensus.jraft;
 
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.storage.LogManager;
@@ -7,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
 /// Keeps a snapshot from releasing entries that a follower needs. Thread-safe.
@@ -19,27 +21,28 @@ final class HeldEntries {
             CompletableFuture.delayedExecutor(
                     100, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
-    private final JRaftNode raft;
+    private final BooleanSupplier isOver;
     private final LogManager manager;
     private final LogId known; // the last snapshot that the log was told of; JRaft updates it
     private final LongPredicate isNeeded;
     private final ReentrantLock telling = new ReentrantLock();
 
-    private HeldEntries(JRaftNode raft, LongPredicate isNeeded) {
-        this.raft = raft;
-        this.manager = (LogManager) PrivateMember.LOG_MANAGER.get(raft.node());
+    private HeldEntries(NodeImpl node, BooleanSupplier isOver, LongPredicate isNeeded) {
+        this.isOver = isOver;
+        this.manager = (LogManager) PrivateMember.LOG_MANAGER.get(node);
         this.known = (LogId) PrivateMember.LAST_SNAPSHOT.get(manager);
         this.isNeeded = isNeeded;
     }
 
-    /// Holds the entries of `raft`, which has started, while `isNeeded` accepts their index.
-    static void install(JRaftNode raft, LongPredicate isNeeded) {
-        HeldEntries held = new HeldEntries(raft, isNeeded);
-        Object snapshots = PrivateMember.SNAPSHOT_EXECUTOR.get(raft.node());
-PrivateMember log = PrivateMember.SNAPSHOT_LOG_MANAGER;
-log.override(snapshots, PrivateMember.SET_SNAPSHOT, meta -> held.taken((SnapshotMeta) meta[0]));
-log.override(snapshots, PrivateMember.CLEAR_BUFFERED_LOGS, _ -> held.takenAgain());
-}
+    /// Holds the entries of `node`, which has started, while `isNeeded` accepts their index.
+    static void install(NodeImpl node, BooleanSupplier isOver, LongPredicate isNeeded) {
+        HeldEntries held = new HeldEntries(node, isOver, isNeeded);
+        Object snapshots = PrivateMember.SNAPSHOT_EXECUTOR.get(node);
+        PrivateMember log = PrivateMember.SNAPSHOT_LOG_MANAGER;
+        log.override(
+                snapshots, PrivateMember.SET_SNAPSHOT, meta -> held.taken((SnapshotMeta) meta[0]));
+        log.override(snapshots, PrivateMember.CLEAR_BUFFERED_LOGS, _ -> held.takenAgain());
+    }
 
     // It releases the entries up to the known snapshot. To send the entry after that snapshot,
     // JRaft needs the term of the snapshot's last entry, too.
@@ -62,7 +65,7 @@ log.override(snapshots, PrivateMember.CLEAR_BUFFERED_LOGS, _ -> held.takenAgain(
     }
 
     private void retry(SnapshotMeta snapshot) {
-        if (!raft.isOver()) {
+        if (!isOver.getAsBoolean()) {
             taken(snapshot);
         }
     }

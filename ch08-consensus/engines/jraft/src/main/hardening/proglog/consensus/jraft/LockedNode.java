@@ -45,35 +45,41 @@ final class LockedNode extends NodeImpl {
     private static final long CHANGE_MILLIS = 5_000;
     private static final ScopedValue<Boolean> CONFIRMING_READ = ScopedValue.newInstance();
     private static final ScopedValue<Duration> ALLOWED_SILENCE = ScopedValue.newInstance();
-    
-private final Set<CatchUpWatch> watches = ConcurrentHashMap.newKeySet();
+
+    private final Quiescence quiescence;
+    private final Function<PeerId, Duration> slowness;
+    private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
     private volatile Configuration voters = new Configuration(); // any thread may replace it
 
     private volatile boolean isStopping; // only ever becomes true
     private volatile Runnable afterStop = () -> {}; // set once, by shareThreads
     private volatile AppliedPrefix applied = AppliedPrefix.NONE; // set once, by init
 
-    private volatile Quiescence quiescence = new Quiescence(); // set once, by init
+    /// Watches a node that is about to become a voter.
+    interface Watch {
 
-    private volatile Function<PeerId, Duration> slowness = _ -> Duration.ZERO; // the same
+        /// Whether `peer` is the watched node, and worth the wait. Any thread may ask.
+        boolean vouchesFor(PeerId peer);
+    }
 
-    LockedNode(String group, PeerId self) {
+    /// @param slowness how much longer than usual a peer may take to respond
+    LockedNode(
+            String group, PeerId self, Quiescence quiescence, Function<PeerId, Duration> slowness) {
         super(group, self);
+        this.quiescence = quiescence;
+        this.slowness = slowness;
     }
 
     @Override
     public boolean init(NodeOptions options) {
-        JRaftOptions own = (JRaftOptions) options;
-        quiescence = own.quiescence();
-        slowness = peer -> own.network().channel(peer.getEndpoint().toString()).patience();
         boolean hasStarted =
                 ScopedValue.where(Quiescence.OF_NEW_TIMERS, quiescence)
                         .call(() -> super.init(options));
         if (hasStarted) {
             applied = AppliedPrefix.of(this);
             var group = (ReplicatorGroup) PrivateMember.REPLICATORS.get(this);
-            PrivateMember.REPLICATORS.overrideResult(this, PrivateMember.LAST_CONTACT,
-                            peer -> heardMillis(group, (PeerId) peer[0]));
+            PrivateMember.REPLICATORS.overrideResult(
+                    this, PrivateMember.LAST_CONTACT, peer -> heardMillis(group, (PeerId) peer[0]));
         }
         return hasStarted;
     }
@@ -99,11 +105,11 @@ private final Set<CatchUpWatch> watches = ConcurrentHashMap.newKeySet();
     void checkQuorum(Duration silence) {
         ScopedValue.where(ALLOWED_SILENCE, silence)
                 .run(() -> PrivateMember.CHECK_QUORUM.call(this));
-}
+    }
 
-/// The watches of nodes that are about to become voters. JRaft takes a node that one of them
+    /// The watches of nodes that are about to become voters. JRaft takes a node that one of them
     /// vouches for as responsive.
-    Set<CatchUpWatch> watches() {
+    Set<Watch> watches() {
         return watches;
     }
 
@@ -187,7 +193,7 @@ private final Set<CatchUpWatch> watches = ConcurrentHashMap.newKeySet();
             InstallSnapshotRequest offer, RpcRequestClosure done) {
         // JRaft would fail a retry of the offer with a NullPointerException.
         Object snapshots = PrivateMember.SNAPSHOT_EXECUTOR.get(this);
-if ((boolean) PrivateMember.IS_LOADING_SNAPSHOT.get(snapshots)) {
+        if ((boolean) PrivateMember.IS_LOADING_SNAPSHOT.get(snapshots)) {
             return ErrorResponse.newBuilder()
                     .setErrorCode(RaftError.EBUSY.getNumber())
                     .setErrorMsg("it is loading a snapshot")

@@ -17,7 +17,7 @@ final class StartCheck {
 
     /// Fails with [CorruptLogException] if the node in `directory` could not apply its `log`.
     static void requireSound(Path directory, RaftLog log) throws IOException {
-        Optional<Path> snapshot = new NodeFiles(directory).lastSnapshot();
+        Optional<Path> snapshot = SnapshotDirectory.of(directory).last();
         long covered = snapshot.isPresent() ? lastIndex(snapshot.get(), log) : 0;
         long first = Math.max(covered + 1, log.firstIndex());
         try (CommandLog.Entries entries = log.from(first)) {

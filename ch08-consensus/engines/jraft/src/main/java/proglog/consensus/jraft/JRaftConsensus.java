@@ -25,7 +25,7 @@ import proglog.consensus.engine.Watchdog;
 /// because a node may take a long time to catch up. A proposal in one of [JRaftGroups] may take 30.
 ///
 /// @param <R> the result of applying a command
-public final class JRaftConsensus<R> implements Consensus<R> {
+public final class JRaftConsensus<R> extends Quiescence.Member implements Consensus<R> {
 
     private final JRaftNode raft;
     private final ConfigurationChanges voters;
@@ -129,7 +129,7 @@ public final class JRaftConsensus<R> implements Consensus<R> {
         raft.guard(() -> new Watchdog(timeout, guard, resources.stalled()));
         LogCleaning cleaning =
                 new LogCleaning(
-                        raft, new NodeFiles(config.directory()), room, scheduler, snapshots::index);
+                        raft, SnapshotDirectory.of(config.directory()), room, scheduler, snapshots::index);
         cleaning.expiry().startIfLimited();
         raft.beforeClosing(room.follow(raft.quiescence()));
         return new JRaftConsensus<>(
@@ -142,7 +142,8 @@ public final class JRaftConsensus<R> implements Consensus<R> {
                 cleaning);
     }
 
-    Quiescence quiescence() {
+    @Override
+Quiescence quiescence() {
         return raft.quiescence();
     }
 

@@ -100,7 +100,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         log.retry().limitBy(options.resources().quota());
         this.votes = votes;
         this.snapshotLinks =
-                new SnapshotLinks(JRaftOptions.snapshots(config.directory()), this::cannotSend);
+                new SnapshotLinks(SnapshotDirectory.of(config.directory()).path(), this::cannotSend);
         this.failure = new NodeFailure(this, config.directory());
         this.conflicts = new Conflicts(log, mark, votes::getTerm, failure::conflict);
         options.isolation(new Isolation(this::isIsolated, this::obstacle));
@@ -126,7 +126,7 @@ PrivateMember.requireAll();
         new DirectoryOwner(network.clusterId(), config.self().name()).claim(config.directory());
         // An earlier process may have renamed the last snapshot without a sync. JRaft deletes the
         // older snapshots, so that rename must be durable.
-        Path snapshots = JRaftOptions.snapshots(config.directory());
+        Path snapshots = SnapshotDirectory.of(config.directory()).path();
         if (Files.isDirectory(snapshots)) {
             DurableFiles.syncDirectory(snapshots);
         } else {
@@ -150,7 +150,7 @@ PrivateMember.requireAll();
             JRaftOptions options = JRaftOptions.of(config, network, resources, log);
             StableStore votes = StableStore.open(config.directory());
             new OnlyVoter(log, votes, config.self()).move(config.directory());
-            LockedNode node = new LockedNode(network.clusterId(), self);
+            LockedNode node = new LockedNode(network.clusterId(), self, options.quiescence(), peer -> network.channel(peer.getEndpoint().toString()).patience());
             JRaftNode opened = new JRaftNode(node, options, network, log, votes, config);
             options.setServiceFactory(
                     new JRaftStorageFactory(

@@ -9,7 +9,6 @@ import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.util.Utils;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
@@ -85,7 +84,7 @@ final class JRaftOptions extends NodeOptions {
         options.setRaftOptions(raft(electionMillis));
         options.setLogUri(config.directory().resolve("log").toString());
         options.setRaftMetaUri(config.directory().toString());
-        options.setSnapshotUri(snapshots(config.directory()).toString());
+        options.setSnapshotUri(SnapshotDirectory.of(config.directory()).path().toString());
         options.setDisableCli(true);
         options.setSnapshotIntervalSecs(0); // the growth of the log triggers them
         options.setApplyTaskMode(ApplyTaskMode.NonBlocking);
@@ -137,11 +136,6 @@ final class JRaftOptions extends NodeOptions {
         options.setElectionHeartbeatFactor(electionMillis < 1_000 ? 10 : 5);
         options.setMaxElectionDelayMs(Math.max(50, electionMillis * 2 / 5));
         return options;
-    }
-
-    /// The snapshots of a node that keeps everything in `directory`.
-    static Path snapshots(Path directory) {
-        return directory.resolve("snapshots");
     }
 
     PeerNetwork network() {

@@ -20,7 +20,7 @@ public final class LogCleaning {
 
     private final JRaftNode raft;
     private final RaftLog log;
-    private final NodeFiles files;
+    private final SnapshotDirectory snapshots;
     private final SnapshotScheduler scheduler;
     private final LongSupplier snapshotIndex;
     private final Expiry expiry;
@@ -28,13 +28,13 @@ public final class LogCleaning {
 
     LogCleaning(
             JRaftNode raft,
-            NodeFiles files,
+            SnapshotDirectory snapshots,
             ReservedSpace room,
             SnapshotScheduler scheduler,
             LongSupplier snapshotIndex) {
         this.raft = raft;
         this.log = raft.log();
-        this.files = files;
+        this.snapshots = snapshots;
         this.scheduler = scheduler;
         this.snapshotIndex = snapshotIndex;
         this.expiry =
@@ -159,7 +159,7 @@ public final class LogCleaning {
             if (!isCompacted) {
                 raft.snapshotLinks().unlinkBefore(index);
             }
-            Optional<Path> last = files.lastSnapshot();
+            Optional<Path> last = snapshots.last();
             isSnapshotStale =
                     last.isPresent()
                             && !log.retention().backlog().exists()

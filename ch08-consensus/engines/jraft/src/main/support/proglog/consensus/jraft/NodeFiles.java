@@ -7,7 +7,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +30,6 @@ import proglog.storage.StorageListener;
 public record NodeFiles(Path directory) {
 
     private static final String STATE = SnapshotState.FILE;
-    private static final String PREFIX = "snapshot_";
     private static final int ATTEMPTS = 10;
 
     /// The state of a node after a restore or a recovery.
@@ -81,7 +79,8 @@ public record NodeFiles(Path directory) {
 
     private List<String> link(Path target) throws IOException {
         Path last =
-                lastSnapshot()
+                snapshots()
+                        .last()
                         .orElseThrow(
                                 () -> new IOException(directory + " holds no snapshot to copy"));
         List<String> names = new ArrayList<>();
@@ -102,18 +101,8 @@ public record NodeFiles(Path directory) {
         return names;
     }
 
-    Optional<Path> lastSnapshot() throws IOException {
-        Path snapshots = directory.resolve("snapshots");
-        if (!Files.isDirectory(snapshots)) {
-            return Optional.empty();
-        }
-        return list(snapshots).stream()
-                .filter(path -> path.getFileName().toString().matches(PREFIX + "\\d+"))
-                .max(Comparator.comparingLong(NodeFiles::index));
-    }
-
-    private static long index(Path snapshot) {
-        return Long.parseLong(snapshot.getFileName().toString().substring(PREFIX.length()));
+    private SnapshotDirectory snapshots() {
+        return SnapshotDirectory.of(directory);
     }
 
     private static List<Path> list(Path folder) throws IOException {
@@ -137,7 +126,7 @@ public record NodeFiles(Path directory) {
             throw new IOException("%s is not empty".formatted(directory));
         }
         DirectoryOwner.unfinished(directory);
-        Path incoming = directory.resolve("snapshots").resolve("incoming");
+        Path incoming = snapshots().path().resolve("incoming");
         DurableFiles.createDirectories(incoming);
         return incoming;
     }
@@ -151,7 +140,7 @@ public record NodeFiles(Path directory) {
     /// The same; the new cluster begins by applying `commands`, which hold no records.
     public Held finishRestore(ConsensusConfig config, String clusterId, List<Bytes> commands)
             throws IOException {
-        Path incoming = directory.resolve("snapshots").resolve("incoming");
+        Path incoming = snapshots().path().resolve("incoming");
         SnapshotState state = SnapshotState.read(incoming.resolve(STATE));
         List<String> names = StoreName.in(incoming).stream().map(StoreName::name).toList();
         SnapshotStore.cutLast(incoming, names, state.index());
@@ -164,7 +153,7 @@ public record NodeFiles(Path directory) {
             }
         }
         DurableFiles.syncDirectory(log);
-        DurableFiles.rename(incoming, incoming.resolveSibling(PREFIX + state.index()));
+        DurableFiles.rename(incoming, snapshots().upTo(state.index()));
         try (RaftLog opened = open(config)) {
             StagedLog.requireWhole(opened.files(), state.index(), state.term(), state.nextOffset());
             opened.truncateSuffix(state.index() + 1);
@@ -241,7 +230,7 @@ public record NodeFiles(Path directory) {
     // The node may have stopped after it stored a received snapshot, and before that snapshot's log
     // replaced its own. Its next start would do that, and so undo a recovery.
     private void finishInstallation(RaftLog log) throws IOException {
-        Optional<Path> last = lastSnapshot();
+        Optional<Path> last = snapshots().last();
         if (last.isEmpty()) {
             return;
         }
@@ -274,7 +263,7 @@ public record NodeFiles(Path directory) {
     /// command in its log, committed or not.
     public void replay(ConsensusConfig config, StateMachine<?> machine) throws IOException {
         long applied = 0;
-        Optional<Path> state = lastSnapshot().map(folder -> folder.resolve(STATE));
+        Optional<Path> state = snapshots().last().map(folder -> folder.resolve(STATE));
         if (state.isPresent()) {
             applied = SnapshotState.read(state.get()).index();
             try (var content = new DataInputStream(SnapshotState.content(state.get()))) {

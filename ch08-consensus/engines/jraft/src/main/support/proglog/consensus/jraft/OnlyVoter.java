@@ -82,7 +82,7 @@ record OnlyVoter(RaftLog log, StableStore votes, ClusterNode self) {
             ConfigurationEntry last = EntryCodec.configuration(noted.getLast());
             return last.listPeers().stream().map(PeerId::toString).toList();
         }
-        Optional<Path> snapshot = new NodeFiles(directory).lastSnapshot();
+        Optional<Path> snapshot = SnapshotDirectory.of(directory).last();
         if (snapshot.isEmpty()) {
             return List.of();
         }

@@ -37,11 +37,16 @@ public final class Quiescence {
     private volatile long usedNanos = System.nanoTime(); // written by any thread
     private volatile Runnable listener = () -> {};
 
+    /// A member of a group. An interface would make its method public.
+    abstract static class Member {
+        abstract Quiescence quiescence();
+    }
+
     Quiescence() {}
 
     /// That of `group`, which an engine of [JRaftGroups] has started.
     public static Quiescence of(Consensus<?> group) {
-        return ((JRaftConsensus<?>) group).quiescence();
+        return ((Member) group).quiescence();
     }
 
     /// Runs `listener` each time that the member has woken. It must not block.

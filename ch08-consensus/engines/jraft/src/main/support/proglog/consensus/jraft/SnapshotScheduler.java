@@ -51,7 +51,7 @@ final class SnapshotScheduler implements StateSnapshots.Schedule {
 
     /// Also holds back the entries that other snapshots would release. The node has started.
     void start() {
-        HeldEntries.install(raft, this::isNeededByFollower);
+        HeldEntries.install(node, raft::isOver, this::isNeededByFollower);
     }
 
     /// As [#soon], for a log that cannot be compacted without the snapshot.

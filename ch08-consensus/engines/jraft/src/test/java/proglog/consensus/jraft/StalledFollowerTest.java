@@ -74,7 +74,7 @@ final class StalledFollowerTest {
     @ParameterizedTest(name = "the follower has released its entries: {0}")
     @ValueSource(booleans = {false, true})
     void aFollowerGetsAheadOfTheLeadersSnapshotUnnoticed(boolean hasReleased) throws IOException {
-        Path snapshots = JRaftOptions.snapshots(cluster.directory(follower.node().name()));
+        Path snapshots = SnapshotDirectory.of(cluster.directory(follower.node().name())).path();
         Path inTheWay = Files.createFile(snapshots.resolve("temp")); // every download fails
         others.forEach(node -> snapshot(node, "stalls"));
         // The request with "three" is built after "two" was sent, so it says that "one" is

@@ -1,0 +1,39 @@
+package proglog.consensus.jraft;
+
+import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The directory in which JRaft keeps a directory for each snapshot of a node. Immutable.
+record SnapshotDirectory(Path path) {
+
+    private static final String PREFIX = Snapshot.JRAFT_SNAPSHOT_PREFIX;
+
+    /// That of a node that keeps everything in `directory`.
+    static SnapshotDirectory of(Path directory) {
+        return new SnapshotDirectory(directory.resolve("snapshots"));
+    }
+
+    /// The place of the snapshot up to the entry at `index`.
+    Path upTo(long index) {
+        return path.resolve(PREFIX + index);
+    }
+
+    Optional<Path> last() throws IOException {
+        if (!Files.isDirectory(path)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> listed = Files.list(path)) {
+            return listed.filter(one -> one.getFileName().toString().matches(PREFIX + "\\d+"))
+                    .max(Comparator.comparingLong(SnapshotDirectory::index));
+        }
+    }
+
+    private static long index(Path snapshot) {
+        return Long.parseLong(snapshot.getFileName().toString().substring(PREFIX.length()));
+    }
+}
