@@ -118,8 +118,7 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
                         machine,
                         raft.nodeDirectory(),
                         raft.leadership(),
-                        snapshots,
-                        raft);
+                        snapshots, raft.events());
         raft.start(applier);
         scheduler.start();
         ConfigurationChanges voters = new ConfigurationChanges(raft);

@@ -5,15 +5,11 @@ import com.alipay.sofa.jraft.StateMachine;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
-import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -37,11 +33,10 @@ import proglog.consensus.PeerNetwork;
 import proglog.consensus.engine.DirectoryOwner;
 import proglog.consensus.engine.PendingRequests;
 import proglog.consensus.engine.Watchdog;
-import proglog.storage.DurableFiles;
 
 /// A JRaft node with its log, its votes and its connections, which it opens and closes in order.
 /// Thread-safe.
-final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
+final class JRaftNode implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(JRaftNode.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
@@ -85,7 +80,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
         this.isShared = resources.isShared();
         this.pending =
                 PendingRequests.start(
-                        options.resources().commandBytes(),
+                        resources.commandBytes(),
                         options.getRaftOptions().getDisruptorBufferSize());
         this.proposals = resources.gate().line();
         this.commitNotifier =
@@ -97,7 +92,7 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
                         resources.commitTimer());
         this.connections = new VoterConnections(network, node);
         this.log = log;
-        log.retry().limitBy(options.resources().quota());
+        log.retry().limitBy(resources.quota());
         this.votes = votes;
         this.snapshotLinks =
                 new SnapshotLinks(SnapshotDirectory.of(config.directory()).path(), this::cannotSend);
@@ -124,30 +119,9 @@ final class JRaftNode implements JRaftStateMachine.Events, AutoCloseable {
 PrivateMember.requireAll();
         PeerId self = JRaftOptions.peer(config.self());
         new DirectoryOwner(network.clusterId(), config.self().name()).claim(config.directory());
-        // An earlier process may have renamed the last snapshot without a sync. JRaft deletes the
-        // older snapshots, so that rename must be durable.
-        Path snapshots = SnapshotDirectory.of(config.directory()).path();
-        if (Files.isDirectory(snapshots)) {
-            DurableFiles.syncDirectory(snapshots);
-        } else {
-            Files.createDirectory(snapshots); // opening the log syncs the names beside it
-        }
-        RaftLog log =
-                RaftLog.open(
-                        config.directory(),
-                        RaftLogSettings.of(config),
-                        measure,
-                        InstantSource.system(),
-                        config.disk());
-        try {
-            StartCheck.requireSound(config.directory(), log);
-            if (resources.isShared()) {
-                log.tail().shrink();
-                if (log.nextIndex() > log.firstIndex()) {
-                    log.tail().add(log.entry(log.nextIndex() - 1)); // each heartbeat needs its term
-                }
-            }
-            JRaftOptions options = JRaftOptions.of(config, network, resources, log);
+        RaftLog log = LogOpener.open(config, resources.isShared(), measure);
+try {
+JRaftOptions options = JRaftOptions.of(config, network, resources, log);
             StableStore votes = StableStore.open(config.directory());
             new OnlyVoter(log, votes, config.self()).move(config.directory());
             LockedNode node = new LockedNode(network.clusterId(), self, options.quiescence(), peer -> network.channel(peer.getEndpoint().toString()).patience());
@@ -284,28 +258,6 @@ PrivateMember.requireAll();
         return propose(leadership.current().term(), NodeDirectory.note(nodes));
     }
 
-    @Override
-    public void leads(long term) {
-        List<ClusterNode> missing = nodeDirectory.missing(node.getCurrentConf().getPeers());
-        if (!missing.isEmpty()) {
-            var _ = note(missing); // if it fails, the next leader tries again
-        }
-    }
-
-    @Override
-    public void applies(long index, long term) {
-        log.committed().applies(index, term);
-        log.readership().applied(System.nanoTime());
-    }
-
-    @Override
-    public void applied() {
-        quiescence().use();
-        if (leadership.current().isSelf()) {
-            commitNotifier.committed();
-        }
-    }
-
     // A leader whose disk rejects writes cannot acknowledge anything, so it yields to another node.
     private void yieldLeadership() {
         if (leadership.current().isSelf() && node.voters().size() > 1) {
@@ -321,24 +273,11 @@ PrivateMember.requireAll();
         yieldLeadership();
     }
 
-    @Override
-    public void stoppedLeading() {
-        pending.leadershipLost();
-    }
+    JRaftStateMachine.Events events() {
+return new NodeEvents(this, commitNotifier, failure);
+}
 
-    @Override
-    public void lostMajority(long term) {
-        // Ending the lease needs the node's lock, whose holder may wait for the apply thread.
-        Thread.ofVirtual().name("raft-end-lease").start(() -> EndlessLease.end(node, term));
-    }
-
-    @Override
-    public void failed(RaftException failed) {
-        failure.fail(log.failure().getNow(failed));
-        pending.leadershipLost();
-    }
-
-    /// Takes this node out of service.
+/// Takes this node out of service.
     void fail(String reason) {
         failure.fail(reason);
     }

@@ -42,7 +42,8 @@ record LinkedSnapshots(JRaftNode raft, StateSnapshots<?> state, Lock applying) {
                 throw new LogUnavailableException(
                         "the replica does not know its log or voters yet");
             }
-            raft.applies(index, term); // JRaft has not announced an entry without a command
+            // JRaft has not announced an entry without a command.
+            raft.events().applies(index, term);
             meta.setLastIncludedIndex(index).setLastIncludedTerm(term);
             state.link(folder, index, deadline.atMost(DISK))
                     .forEach(name -> table.addFile(name, LocalFileMeta.getDefaultInstance()));
