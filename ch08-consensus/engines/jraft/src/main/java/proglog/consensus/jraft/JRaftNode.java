@@ -158,7 +158,7 @@ JRaftOptions options = JRaftOptions.of(config, network, resources, log);
         isStarted = true;
         mark.follow(quiescence());
         quiescence().require(this::isSettled);
-        beforeClosing(quiescence().onQuiescence(log::dropTail));
+        beforeClosing(quiescence().onQuiescence(log.writer()::dropTail));
         var _ = log.failure().thenAccept(failure::fail);
         if (!isShared) { // the owner of shared groups calls all nodes anyway
             connections.start();

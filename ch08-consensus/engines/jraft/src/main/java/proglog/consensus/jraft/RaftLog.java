@@ -6,19 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import proglog.Bytes;
 import proglog.Deadline;
-import proglog.HighWaterMark;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
@@ -41,7 +36,6 @@ final class RaftLog implements CommandLog, AutoCloseable {
     private final WriteRetry retry = new WriteRetry();
     private final DiskCalls calls = new DiskCalls();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-    private final Function<Bytes, Measure> measure;
     private final Retention retention;
     private final RetentionClock clock;
     private final TailCache newest = new TailCache();
@@ -49,14 +43,9 @@ final class RaftLog implements CommandLog, AutoCloseable {
     private final EntrySearch search = new EntrySearch(this);
     private final CommittedPrefix committed = new CommittedPrefix(search::endOf);
     private final ConfigurationCache configurations = new ConfigurationCache(this::entry);
-    private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
-    private final HighWaterMark stored;
-    private final ReentrantLock changing = new ReentrantLock(); // held during each change
-    private final AtomicLong epoch = new AtomicLong();
-    private volatile LogEnd end; // written under changing
-    private volatile long floor = 1; // Raft needs all entries from here on; written under changing
+    private final LogWriter writer;
 
-    private RaftLog(
+private RaftLog(
             LogFiles files,
             Function<Bytes, Measure> measure,
             Retention retention,
@@ -64,11 +53,9 @@ final class RaftLog implements CommandLog, AutoCloseable {
             LogEnd end) {
         this.files = files;
         this.staged = new StagedLog(files, this);
-        this.measure = measure;
         this.retention = retention;
         this.clock = clock;
-        this.end = end;
-        this.stored = new HighWaterMark(end.nextIndex());
+        this.writer = new LogWriter(this, files, measure, end);
         newest.clear(end.nextIndex());
     }
 
@@ -101,38 +88,10 @@ final class RaftLog implements CommandLog, AutoCloseable {
     ///
     /// If the append fails, the entries below [#nextIndex] are durable, and the others may be.
     void append(List<NewEntry> entries) {
-        changing.lock();
-        try {
-            List<RaftEntry> batch = new ArrayList<>();
-            LogEnd tail = end;
-            long bytes = 0;
-            for (NewEntry added : entries) {
-                if (bytes + added.payload().remaining() > files.batchBytes() && !batch.isEmpty()) {
-                    appendBatch(batch);
-                    batch.clear();
-                    bytes = 0;
-                }
-                batch.add(tail.next(added, measure));
-                tail = LogEnd.after(batch.getLast());
-                bytes += added.payload().remaining();
-            }
-            if (!batch.isEmpty()) {
-                appendBatch(batch);
-            }
-        } finally {
-            changing.unlock();
-        }
-    }
+writer.append(entries);
+}
 
-    private void appendBatch(List<RaftEntry> batch) {
-        SegmentedLog log = files.log();
-        retry.append(log, batch, retention);
-        batch.forEach(newest::add);
-        moveTo(LogEnd.after(batch.getLast()));
-        retention.deleteOld(log, this::headerInFiles, clock);
-    }
-
-    /// Deletes the released segments that exceed the retention. Appends do not wait for this
+/// Deletes the released segments that exceed the retention. Appends do not wait for this
     /// method, and the method does not wait for an append that the disk rejects.
     void expire() {
         expireBefore(1);
@@ -141,7 +100,11 @@ final class RaftLog implements CommandLog, AutoCloseable {
     /// Like [#expire], once Raft no longer reads any entry below `index`.
     void expireBefore(long index) {
         retention.release(index);
-        retention.deleteOld(files.log(), this::headerInFiles, clock);
+        deleteOld();
+}
+
+void deleteOld() {
+retention.deleteOld(files.log(), this::headerInFiles, clock);
     }
 
     /// Begins a new segment if retention is waiting to delete the last one.
@@ -163,18 +126,11 @@ final class RaftLog implements CommandLog, AutoCloseable {
         return readership;
     }
 
-    /// Frees the cached entries, unless the log is being changed.
-    void dropTail() {
-        if (changing.tryLock()) {
-            try {
-                newest.keepOnlyLastHeader();
-            } finally {
-                changing.unlock();
-            }
-        }
-    }
+    LogWriter writer() {
+return writer;
+}
 
-    TailCache tail() {
+TailCache tail() {
         return newest;
     }
 
@@ -203,71 +159,19 @@ final class RaftLog implements CommandLog, AutoCloseable {
         return retry;
     }
 
-    private void moveTo(LogEnd next) {
-        end = next;
-        stored.moveTo(next.nextIndex());
-        listeners.forEach(listener -> listener.accept(next.nextIndex()));
-    }
-
     /// Allows retention to delete the entries below `index`.
     void releasePrefix(long index) {
-        changing.lock();
-        try {
-            floor = Math.max(floor, index);
-            expireBefore(index);
-        } finally {
-            changing.unlock();
-        }
-    }
+writer.releasePrefix(index);
+}
 
-    /// Deletes the entries from `index` on, and syncs. Fails for those of [#releasePrefix].
+/// Deletes the entries from `index` on, and syncs. Fails for those of [#releasePrefix].
     void truncateSuffix(long index) {
-        changing.lock();
-        try {
-            if (index >= end.nextIndex()) {
-                return;
-            }
-            long first = firstIndex();
-            // Unless the log begins at 1, one entry stays: it has the number of earlier records.
-            long lowest = first == 1 ? floor : Math.max(floor, first + 1);
-            if (index < lowest) {
-                throw new IllegalArgumentException(
-                        "cannot truncate from entry %s on: entries below %s are committed"
-                                .formatted(index, lowest));
-            }
-            SegmentedLog log = files.log();
-            retry.run(log, () -> log.truncateSuffix(index));
-            afterChange();
-        } finally {
-            changing.unlock();
-        }
-    }
+writer.truncateSuffix(index);
+}
 
-    /// Where the log of a received snapshot is built and checked.
+/// Where the log of a received snapshot is built and checked.
     StagedLog staged() {
         return staged;
-    }
-
-    /// Replaces all entries by those of the staged log, which begins at `firstOffset`.
-    void installStaged(long firstOffset) throws IOException {
-        changing.lock();
-        try {
-            front().replaceLog(files, firstOffset);
-            afterChange();
-            floor = end.nextIndex();
-            retention.release(floor);
-        } finally {
-            changing.unlock();
-        }
-    }
-
-    // The epoch changes after the end: a thread that reads the new epoch also reads the new end.
-    private void afterChange() {
-        LogEnd now = LogEnd.of(files.log());
-        newest.clear(now.nextIndex());
-        end = now;
-        epoch.incrementAndGet();
-        moveTo(now);
     }
 
     /// Which of the entries are committed.
@@ -278,8 +182,8 @@ final class RaftLog implements CommandLog, AutoCloseable {
     /// Waits until the disk has the entry at `index`, and no stale entry in place of an applied
     /// entry. Fails with [proglog.LogUnavailableException] after `deadline`.
     void awaitStored(long index, Deadline deadline) throws InterruptedException {
-        stored.awaitReadable(index, deadline);
-        if (!deadline.poll(Duration.ofMillis(10), () -> committed.of(end).nextIndex() > index)) {
+        writer.stored().awaitReadable(index, deadline);
+        if (!deadline.poll(Duration.ofMillis(10), () -> committed.of(end()).nextIndex() > index)) {
             throw new LogUnavailableException(
                     "the disk still has a replaced entry at index " + index);
         }
@@ -287,11 +191,11 @@ final class RaftLog implements CommandLog, AutoCloseable {
 
     @Override
     public long committedOffset() {
-        return committed.of(end).nextOffset();
+        return committed.of(end()).nextOffset();
     }
 
     LogEnd end() {
-        return end;
+        return writer.end();
     }
 
     @Override
@@ -301,12 +205,12 @@ final class RaftLog implements CommandLog, AutoCloseable {
 
     @Override
     public long nextIndex() {
-        return end.nextIndex();
+        return end().nextIndex();
     }
 
     @Override
     public long nextOffset() {
-        return end.nextOffset();
+        return end().nextOffset();
     }
 
     /// The entry at `index` with its header. Fails like [#read].
@@ -347,7 +251,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
 
     /// The configurations in the log, oldest first.
     List<RaftEntry> configurations() {
-        return configurations.of(epoch.get(), firstIndex(), end.configuration());
+        return configurations.of(writer.epoch(), firstIndex(), end().configuration());
     }
 
     <T> T read(Function<SegmentedLog, T> reading) {
@@ -361,7 +265,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
     /// Fails with [OffsetOutOfRangeException] if the log has no entry at `index`.
     void requireHeld(long index) {
         long first = firstIndex(); // installStaged moves it before it moves the end
-        OffsetRange held = new OffsetRange(first, Math.max(first, end.nextIndex()));
+        OffsetRange held = new OffsetRange(first, Math.max(first, end().nextIndex()));
         if (!held.contains(index)) {
             throw new OffsetOutOfRangeException(index, held);
         }
@@ -404,7 +308,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
 
     @Override
     public long epoch() {
-        return epoch.get();
+        return writer.epoch();
     }
 
     @Override
@@ -414,14 +318,14 @@ final class RaftLog implements CommandLog, AutoCloseable {
 
     @Override
     public void onStored(LongConsumer listener) {
-        listeners.add(listener);
+        writer.onStored(listener);
     }
 
     @Override
     public void close() {
         retry.stop();
-        dropTail();
-        stored.close();
+        writer.dropTail();
+        writer.stored().close();
         front().close();
         files.close();
     }

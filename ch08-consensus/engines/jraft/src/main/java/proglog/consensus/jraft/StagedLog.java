@@ -171,7 +171,7 @@ final class StagedLog {
                 files.discardStaged();
                 return false;
             }
-            log.installStaged(wanted.firstOffset());
+            log.writer().installStaged(wanted.firstOffset());
             logger.info(
                     "log {}: the log was replaced by that of a snapshot up to entry {}",
                     files.directory().getFileName(),

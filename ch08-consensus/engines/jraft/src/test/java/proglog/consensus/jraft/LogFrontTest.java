@@ -114,7 +114,7 @@ final class LogFrontTest {
     void takesThePartOfAnInstalledLog() throws IOException {
         writeCompacted(stagedPart(), 4);
 
-        log.installStaged(0);
+        log.writer().installStaged(0);
 
         assertThat(front.end()).isEqualTo(4);
     }
@@ -123,7 +123,8 @@ final class LogFrontTest {
     void closesAnInstalledLogWhosePartIsCorrupt() throws IOException {
         Files.write(stagedPart(), new byte[200]);
 
-        assertThatThrownBy(() -> log.installStaged(0)).isInstanceOf(CorruptLogException.class);
+        assertThatThrownBy(() -> log.writer().installStaged(0))
+                .isInstanceOf(CorruptLogException.class);
         assertThatThrownBy(log::segments).isInstanceOf(LogUnavailableException.class);
     }
 

@@ -386,7 +386,7 @@ final class RaftLogTest {
         }
         try (RaftLog log = Logs.open(directory)) {
             Files.move(LogFiles.current(source), directory.resolve("log.new"));
-            log.installStaged(0);
+            log.writer().installStaged(0);
             log.front().trim(5);
 
             TestNode.get(CompletableFuture.runAsync(() -> Logs.append(log, 2, 1)));
