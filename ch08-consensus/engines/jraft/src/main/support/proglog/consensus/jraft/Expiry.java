@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -42,18 +41,14 @@ final class Expiry {
     private final ReservedSpace room;
     private final Steps steps;
     private final LongSupplier patience;
-    private final Quiescence quiescence;
-    private final AtomicLong causes = new AtomicLong(); // for another check
-    private volatile long settledCauses; // at the beginning of the last check, if it left no work
-    private volatile long settledNext; // the index of the next entry at that check
-    private volatile Optional<Instant> nextExpiry = Optional.empty(); // by the same check
+    private final ExpirySchedule schedule;
+    private volatile Optional<Instant> nextExpiry = Optional.empty(); // by the last check
     private final ReentrantLock checking = new ReentrantLock();
     private Optional<Runnable> stopTimer = Optional.empty(); // guarded by this
     private volatile boolean isClosed; // written under this
     private long next; // the index of the next entry, when it looked last
     private long quietChecks; // without a new entry
     private RaftLogSettings settings; // at the last check
-    private boolean mayQuiesce; // set once, by the constructor
     private long frontEnd; // at the last check
     private boolean isFailing; // and that was logged
     private Optional<Deadline> nextCut = Optional.empty(); // after a failure, which was logged
@@ -78,17 +73,13 @@ final class Expiry {
 
     /// @param patience after so many checks without a new entry, the leader proposes one. A
     ///   follower that was away may need it
-    Expiry(RaftLog log, ReservedSpace room, Steps steps, LongSupplier patience) {
-        this(log, room, steps, patience, new Quiescence());
-    }
-
-    private Expiry(
+    Expiry(
             RaftLog log,
             ReservedSpace room,
             Steps steps,
             LongSupplier patience,
-            Quiescence quiescence) {
-        this.quiescence = quiescence;
+            Optional<Quiescence> quiescence) {
+        this.schedule = new ExpirySchedule(log, quiescence);
         this.log = log;
         this.room = room;
         this.steps = steps;
@@ -97,16 +88,19 @@ final class Expiry {
     }
 
     /// Enforces the retention that `log` has at any time, once it is started.
-    Expiry(RaftLog log, ReservedSpace room, Steps steps) {
-        this(log, room, steps, () -> patience(log.retention().settings().retainAge()));
-    }
-
-    /// The same for one of [JRaftGroups], which stays awake until nothing is left to do. Its owner
-    /// knows when a follower needs an entry.
-    Expiry(RaftLog log, ReservedSpace room, Steps steps, Quiescence quiescence) {
-        this(log, room, steps, () -> Long.MAX_VALUE, quiescence);
-        mayQuiesce = true;
-        quiescence.require(this::isSettled);
+    ///
+    /// @param quiescence that of one of [JRaftGroups], whose owner knows when a follower needs an
+    ///   entry
+    Expiry(RaftLog log, ReservedSpace room, Steps steps, Optional<Quiescence> quiescence) {
+        this(
+                log,
+                room,
+                steps,
+                () ->
+                        quiescence.isPresent()
+                                ? Long.MAX_VALUE
+                                : patience(log.retention().settings().retainAge()),
+                quiescence);
     }
 
     private static long patience(Duration age) {
@@ -118,28 +112,16 @@ final class Expiry {
     /// Starts to check, unless the log has no limit. Call it again when a limit has changed.
     synchronized void startIfLimited() {
         if (stopTimer.isEmpty() && !isClosed && log.retention().isLimited()) {
-            stopTimer = Optional.of(quiescence.whileAwake(this::startTimer));
+            stopTimer = Optional.of(schedule.start(PERIOD, this::checkIfOpen));
         }
         if (stopTimer.isPresent()) {
-            causes.incrementAndGet();
-            quiescence.wake();
+            schedule.requestCheck();
         }
-    }
-
-    // The check of new entries may be late, because all groups share its threads.
-    private boolean isSettled() {
-        long now = causes.get();
-        return now == 0 || (settledCauses == now && settledNext == log.nextIndex());
     }
 
     /// When time alone gives it work again, by its last check that left none.
     Optional<Instant> nextExpiry() {
         return nextExpiry;
-    }
-
-    private Runnable startTimer() {
-        causes.incrementAndGet();
-        return SharedTimer.every(PERIOD, GroupThreads.RETENTION, this::checkIfOpen);
     }
 
     /// Ends the checks, and waits for one that runs.
@@ -167,7 +149,7 @@ final class Expiry {
     // A check lists directories. A quiet log with nothing to delete skips most checks, unless its
     // age limit is so short that seconds matter.
     private boolean isResting() {
-        return (isSettled() || !mayQuiesce)
+        return !schedule.keepsAwake()
                 && quietChecks > RESTING_PERIODS
                 && quietChecks % RESTING_PERIODS != 0
                 && log.nextIndex() == next
@@ -180,9 +162,7 @@ final class Expiry {
 
     /// Does what is next.
     void check() {
-        long seenCauses = causes.get();
-
-        settledCauses = -1;
+        long seenCauses = schedule.beginCheck();
         int segments = log.segments().size();
         settings = log.retention().settings();
         quietChecks =
@@ -228,8 +208,7 @@ final class Expiry {
                                     due.isAfter(now)
                                             ? due
                                             : now.plus(AgeLimit.period(settings.retainAge())));
-            settledNext = next;
-            settledCauses = seenCauses;
+            schedule.settle(seenCauses, next);
         } catch (CommitLogException failure) { // the member stays awake
             logger.debug("the age of the records is unknown", failure);
         }

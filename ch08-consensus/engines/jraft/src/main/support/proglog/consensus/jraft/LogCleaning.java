@@ -37,10 +37,9 @@ public final class LogCleaning {
         this.snapshots = snapshots;
         this.scheduler = scheduler;
         this.snapshotIndex = snapshotIndex;
-        this.expiry =
-                raft.resources().isShared()
-                        ? new Expiry(log, room, new RaftSteps(), raft.quiescence())
-                        : new Expiry(log, room, new RaftSteps());
+        Optional<Quiescence> quiescence =
+                raft.resources().isShared() ? Optional.of(raft.quiescence()) : Optional.empty();
+        this.expiry = new Expiry(log, room, new RaftSteps(), quiescence);
     }
 
     /// That of `group`, which an engine of this package has started.

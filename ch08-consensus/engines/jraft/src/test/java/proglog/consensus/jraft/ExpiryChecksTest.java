@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,7 +64,7 @@ final class ExpiryChecksTest {
     void keepsItsMemberAwakeUntilItHasCheckedTheLastEntry() {
         limitAge(log, Duration.ofDays(1));
         Quiescence quiescence = new Quiescence();
-        Expiry expiry = new Expiry(log, room(PLENTY), steps, quiescence);
+        Expiry expiry = new Expiry(log, room(PLENTY), steps, Optional.of(quiescence));
         expiry.startIfLimited();
         expiry.close(); // so that the timer makes no check
         check(expiry, 2);
@@ -145,7 +146,7 @@ final class ExpiryChecksTest {
     private List<String> stepsOfTimer(Duration age) {
         Logs.append(log, 1, 1);
         limitAge(log, age);
-        Expiry expiry = new Expiry(log, room(PLENTY), steps, () -> 21);
+        Expiry expiry = new Expiry(log, room(PLENTY), steps, () -> 21, Optional.empty());
         check(expiry, 20);
         steps.taken.clear();
         try {
@@ -158,7 +159,7 @@ final class ExpiryChecksTest {
     }
 
     private Expiry withFree(long bytes) {
-        return new Expiry(log, room(bytes), steps);
+        return new Expiry(log, room(bytes), steps, Optional.empty());
     }
 
     private ReservedSpace room(long usableBytes) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +73,8 @@ final class ExpiryTest {
                                         .unlinkBefore(index);
                             }
                         },
-                        () -> PATIENCE);
+                        () -> PATIENCE,
+                        Optional.empty());
     }
 
     // JRaft releases the entries before the previous snapshot, and those before the last one when a
