@@ -52,7 +52,7 @@ final class CatchUpWatch implements LockedNode.Watch {
     }
 
     @Override
-public boolean vouchesFor(PeerId peer) {
+    public boolean vouchesFor(PeerId peer) {
         return peer.equals(added)
                 && !change.isDone()
                 && raft.calls()
@@ -79,7 +79,7 @@ public boolean vouchesFor(PeerId peer) {
         if (still.compareTo(PATIENCE.plus(extra)) > 0 || raft.obstacle().isPresent()) {
             logger.warn("{} is not catching up, and does not become a voter for now", added);
             hasGivenUp = true;
-            calls.shun(added, change);
+            calls.failCallsTo(added, change);
             return false;
         }
         if (now >= raft.log().nextIndex()) {

@@ -25,14 +25,14 @@ import proglog.consensus.jraft.CommittedPrefix.Applied;
 record Conflicts(RaftLog log, CommitMark mark, LongSupplier ownTerm, Consumer<String> onConflict) {
 
     /// Why `request` must not reach JRaft; empty if it may.
-    Optional<String> refusal(Message request) {
+    Optional<String> rejection(Message request) {
         try {
             return switch (request) {
                 case AppendEntriesRequest entries when RpcFrame.isAppend(entries) ->
-                        refusal(entries);
-                case RequestVoteRequest candidate -> refusal(candidate);
+                        rejection(entries);
+                case RequestVoteRequest candidate -> rejection(candidate);
                 case InstallSnapshotRequest offer ->
-                        refusal(
+                        rejection(
                                 mark.current(),
                                 offer.getMeta().getLastIncludedIndex(),
                                 offer.getMeta().getLastIncludedTerm());
@@ -45,7 +45,7 @@ record Conflicts(RaftLog log, CommitMark mark, LongSupplier ownTerm, Consumer<St
 
     // A deposed leader may have other entries, and JRaft rejects it. The term is read after the
     // mark, so it is not below the term in which the marked entry was committed.
-    private Optional<String> refusal(AppendEntriesRequest request) {
+    private Optional<String> rejection(AppendEntriesRequest request) {
         Applied committed = mark.current();
         long before = request.getPrevLogIndex();
         if (request.getTerm() < ownTerm.getAsLong()) {
@@ -59,19 +59,19 @@ record Conflicts(RaftLog log, CommitMark mark, LongSupplier ownTerm, Consumer<St
         }
         int count = (int) Math.min(request.getEntriesCount(), committed.index() - before);
         long term = count == 0 ? request.getPrevLogTerm() : request.getEntries(count - 1).getTerm();
-        return refusal(committed, before + count, term);
+        return rejection(committed, before + count, term);
     }
 
     // Raft would vote for the later term. But as a leader that node would have a conflict with a
     // majority, and not with this node alone.
-    private Optional<String> refusal(RequestVoteRequest candidate) {
+    private Optional<String> rejection(RequestVoteRequest candidate) {
         return candidate.getLastLogTerm() > log.end().term()
                         && candidate.getLastLogIndex() < mark.current().index()
                 ? Optional.of("the candidate lacks committed entries")
                 : Optional.empty();
     }
 
-    private Optional<String> refusal(Applied committed, long index, long term) {
+    private Optional<String> rejection(Applied committed, long index, long term) {
         return index <= committed.index() && differs(committed, index, term)
                 ? Optional.of(report(committed, index))
                 : Optional.empty();

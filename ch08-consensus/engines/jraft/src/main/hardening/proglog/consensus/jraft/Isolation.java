@@ -25,7 +25,7 @@ record Isolation(BooleanSupplier isTotal, Supplier<Optional<String>> obstacle) {
 
     /// Why the node rejects `request`; empty if it accepts it. To vote or to stand for election,
     /// JRaft waits until the disk has all entries.
-    Optional<String> refusal(Message request) {
+    Optional<String> rejection(Message request) {
         if (isTotal.getAsBoolean()) {
             return obstacle.get().or(() -> Optional.of("it has failed"));
         }

@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.google.protobuf.Message;
 import java.util.concurrent.Executor;
 
-/// Answers vote requests like JRaft, but also grants the pre-vote of a candidate that is no voter
+/// Handles vote requests like JRaft, but also grants the pre-vote of a candidate that is no voter
 /// in this node's configuration. Thread-safe.
 ///
 /// In Raft, a server uses the latest configuration in its own log, and does not check the
@@ -28,16 +28,16 @@ final class VoteRequestProcessor extends RequestVoteRequestProcessor {
     @Override
     public Message processRequest0(
             RaftServerService service, RequestVoteRequest request, RpcRequestClosure done) {
-        Message answer = super.processRequest0(service, request, done);
+        Message response = super.processRequest0(service, request, done);
         return request.getPreVote()
-                        && answer instanceof RequestVoteResponse refusal
-                        && !refusal.getGranted()
-                        && !refusal.hasErrorResponse()
+                        && response instanceof RequestVoteResponse rejection
+                        && !rejection.getGranted()
+                        && !rejection.hasErrorResponse()
                         && service instanceof Node node
                         && node.getLeaderId() == null
-                        && mayLead(request, refusal.getTerm())
-                ? refusal.toBuilder().setGranted(true).build()
-                : answer;
+                        && mayLead(request, rejection.getTerm())
+                ? rejection.toBuilder().setGranted(true).build()
+                : response;
     }
 
     // Section 9.6 of Raft's dissertation: this node knows no leader, and the candidate's log is at

@@ -46,13 +46,13 @@ final class WriteRetry {
         run(
                 log,
                 () -> {
-                    Optional<String> refusal =
+                    Optional<String> rejection =
                             (hasRecords ? quota.withRecords() : quota.withoutRecords())
                                     .apply(bytes);
-                    if (refusal.isPresent()
+                    if (rejection.isPresent()
                             && !retention.backlog().exists()
                             && entries.stream().anyMatch(WriteRetry::isCommand)) {
-                        throw new LogUnavailableException(refusal.get());
+                        throw new LogUnavailableException(rejection.get());
                     }
                     log.append(batch, Deadline.never());
                 });

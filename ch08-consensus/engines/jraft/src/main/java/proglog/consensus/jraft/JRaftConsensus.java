@@ -118,7 +118,8 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
                         machine,
                         raft.nodeDirectory(),
                         raft.leadership(),
-                        snapshots, raft.events());
+                        snapshots,
+                        raft.events());
         raft.start(applier);
         scheduler.start();
         ConfigurationChanges voters = new ConfigurationChanges(raft);
@@ -128,7 +129,11 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
         raft.guard(() -> new Watchdog(timeout, guard, resources.stalled()));
         LogCleaning cleaning =
                 new LogCleaning(
-                        raft, SnapshotDirectory.of(config.directory()), room, scheduler, snapshots::index);
+                        raft,
+                        SnapshotDirectory.of(config.directory()),
+                        room,
+                        scheduler,
+                        snapshots::index);
         cleaning.expiry().startIfLimited();
         raft.beforeClosing(room.follow(raft.quiescence()));
         return new JRaftConsensus<>(
@@ -142,7 +147,7 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
     }
 
     @Override
-Quiescence quiescence() {
+    Quiescence quiescence() {
         return raft.quiescence();
     }
 
@@ -171,7 +176,7 @@ Quiescence quiescence() {
 
     @Override
     public CompletableFuture<Void> barrier() {
-        raft.log().readership().read();
+        raft.log().readActivity().read();
         return readIndex.barrier();
     }
 

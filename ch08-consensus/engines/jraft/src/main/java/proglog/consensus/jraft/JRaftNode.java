@@ -95,11 +95,12 @@ final class JRaftNode implements AutoCloseable {
         log.retry().limitBy(resources.quota());
         this.votes = votes;
         this.snapshotLinks =
-                new SnapshotLinks(SnapshotDirectory.of(config.directory()).path(), this::cannotSend);
+                new SnapshotLinks(
+                        SnapshotDirectory.of(config.directory()).path(), this::cannotSend);
         this.failure = new NodeFailure(this, config.directory());
         this.conflicts = new Conflicts(log, mark, votes::getTerm, failure::conflict);
         options.isolation(new Isolation(this::isIsolated, this::obstacle));
-        this.server = new PeerRpcServer(node, log, resources, this::refusal);
+        this.server = new PeerRpcServer(node, log, resources, this::rejection);
         this.nodeDirectory = new NodeDirectory(config.founders());
         this.leadership = new LeadershipTracker(nodeDirectory);
         this.errors = new JRaftErrors(config.self().name(), leadership);
@@ -115,16 +116,21 @@ final class JRaftNode implements AutoCloseable {
             GroupResources resources,
             Function<Bytes, Measure> measure)
             throws IOException {
-        JRaftOptions.size();
-PrivateMember.requireAll();
+        JRaftOptions.setSystemProperties();
+        PrivateMember.requireAll();
         PeerId self = JRaftOptions.peer(config.self());
         new DirectoryOwner(network.clusterId(), config.self().name()).claim(config.directory());
         RaftLog log = LogOpener.open(config, resources.isShared(), measure);
-try {
-JRaftOptions options = JRaftOptions.of(config, network, resources, log);
+        try {
+            JRaftOptions options = JRaftOptions.of(config, network, resources, log);
             StableStore votes = StableStore.open(config.directory());
             new OnlyVoter(log, votes, config.self()).move(config.directory());
-            LockedNode node = new LockedNode(network.clusterId(), self, options.quiescence(), peer -> network.channel(peer.getEndpoint().toString()).patience());
+            LockedNode node =
+                    new LockedNode(
+                            network.clusterId(),
+                            self,
+                            options.quiescence(),
+                            peer -> network.channel(peer.getEndpoint().toString()).patience());
             JRaftNode opened = new JRaftNode(node, options, network, log, votes, config);
             options.setServiceFactory(
                     new JRaftStorageFactory(
@@ -219,12 +225,12 @@ JRaftOptions options = JRaftOptions.of(config, network, resources, log);
     }
 
     // Until it has loaded its snapshot, the node may not know what is committed.
-    private Optional<String> refusal(Message request) {
+    private Optional<String> rejection(Message request) {
         return isStarted
-                ? new Rousing(quiescence(), leadership.current(), term())
-                        .refusal(request)
-                        .or(() -> options.isolation().refusal(request))
-                        .or(() -> conflicts.refusal(request))
+                ? new WakeRule(quiescence(), leadership.current(), term())
+                        .rejection(request)
+                        .or(() -> options.isolation().rejection(request))
+                        .or(() -> conflicts.rejection(request))
                 : Optional.of("it is starting");
     }
 
@@ -274,10 +280,10 @@ JRaftOptions options = JRaftOptions.of(config, network, resources, log);
     }
 
     JRaftStateMachine.Events events() {
-return new NodeEvents(this, commitNotifier, failure);
-}
+        return new NodeEvents(this, commitNotifier, failure);
+    }
 
-/// Takes this node out of service.
+    /// Takes this node out of service.
     void fail(String reason) {
         failure.fail(reason);
     }

@@ -37,7 +37,7 @@ final class PeerRpcClient implements RpcClient {
 
     private final Map<Endpoint, PeerClient> peers = new ConcurrentHashMap<>();
     private final Map<Endpoint, CommitNotices> notices = new ConcurrentHashMap<>();
-    private final Set<Endpoint> shunned = ConcurrentHashMap.newKeySet();
+    private final Set<Endpoint> blocked = ConcurrentHashMap.newKeySet();
     private final Set<Endpoint> missed = ConcurrentHashMap.newKeySet(); // reached while quiescent
     private volatile Runnable stopSweeping = () -> {}; // set once, by init
     private volatile Quiescence quiescence = new Quiescence(); // the same
@@ -50,12 +50,13 @@ final class PeerRpcClient implements RpcClient {
 
     @Override
     public boolean init(RpcOptions options) {
-        network = Optional.of(((JRaftOptions) options).network());
-        resources = Optional.of(((JRaftOptions) options).resources());
-        log = Optional.of(((JRaftOptions) options).log());
-        isShared = ((JRaftOptions) options).resources().isShared();
-        isolation = ((JRaftOptions) options).isolation();
-        quiescence = ((JRaftOptions) options).quiescence();
+        JRaftOptions own = (JRaftOptions) options;
+        network = Optional.of(own.network());
+        resources = Optional.of(own.resources());
+        log = Optional.of(own.log());
+        isShared = own.resources().isShared();
+        isolation = own.isolation();
+        quiescence = own.quiescence();
         quiescence.require(() -> peers.values().stream().allMatch(PeerClient::isIdle));
         stopSweeping = quiescence.whileAwake(this::startSweeping);
         return true;
@@ -113,7 +114,7 @@ final class PeerRpcClient implements RpcClient {
             long next = nextIndex(new PeerId(entry.getKey(), 0));
             isAny |=
                     (replicator(entry.getKey()).isPresent() || peer.progress().isReseeded())
-                            && !shunned.contains(entry.getKey())
+                            && !blocked.contains(entry.getKey())
                             && peer.lacks(index, next, lag);
         }
         return isAny;
@@ -131,9 +132,9 @@ final class PeerRpcClient implements RpcClient {
     }
 
     /// Fails all calls to `peer` until `end` is done.
-    void shun(PeerId peer, CompletableFuture<?> end) {
-        shunned.add(peer.getEndpoint());
-        var _ = end.whenComplete((_, _) -> shunned.remove(peer.getEndpoint()));
+    void failCallsTo(PeerId peer, CompletableFuture<?> end) {
+        blocked.add(peer.getEndpoint());
+        var _ = end.whenComplete((_, _) -> blocked.remove(peer.getEndpoint()));
     }
 
     private PeerClient peer(Endpoint endpoint) {
@@ -197,21 +198,21 @@ final class PeerRpcClient implements RpcClient {
         if (!peer(endpoint).awaitConnected(Duration.ofMillis(isShared ? 0 : timeoutMillis))) {
             throw new RemotingException(endpoint + " cannot be reached");
         }
-        CompletableFuture<Object> answer = new CompletableFuture<>();
+        CompletableFuture<Object> response = new CompletableFuture<>();
         invokeAsync(
                 endpoint,
                 request,
                 context,
                 (result, failure) -> {
                     if (failure == null) {
-                        answer.complete(result);
+                        response.complete(result);
                     } else {
-                        answer.completeExceptionally(failure);
+                        response.completeExceptionally(failure);
                     }
                 },
                 timeoutMillis);
         try {
-            return answer.get(timeoutMillis + 2 * SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+            return response.get(timeoutMillis + 2 * SWEEP_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
             throw new InvokeTimeoutException(late);
         } catch (ExecutionException failure) {
@@ -228,22 +229,22 @@ final class PeerRpcClient implements RpcClient {
             InvokeContext context,
             InvokeCallback callback,
             long timeoutMillis) {
-        if (!isolation.sends((Message) request) || shunned.contains(endpoint)) {
+        if (!isolation.sends((Message) request) || blocked.contains(endpoint)) {
             CallResult.failed(new RemotingException("this node does not call " + endpoint))
                     .passOn(callback);
             return;
         }
-        InvokeCallback answer =
+        InvokeCallback onResponse =
                 request instanceof InstallSnapshotRequest offer
                         ? SnapshotOffer.begin(offer, peer(endpoint).progress(), callback)
                         : callback;
         if (isShared && RpcFrame.hasEntries((Message) request)) {
-            answer = notices(endpoint).counting(answer);
+            onResponse = notices(endpoint).counting(onResponse);
         }
         peer(endpoint)
                 .send(
                         Fingerprint.addTo((Message) request, log.orElseThrow()),
-                        answer,
+                        onResponse,
                         timeoutMillis);
         quiescence.wake(); // the call needs its timeout
     }

@@ -100,11 +100,11 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
         return service.addMethod(
                         RpcFrame.APPEND,
                         ServerCalls.asyncBidiStreamingCall(
-                                answers -> InboundStream.begin(this, answers)))
+                                responses -> InboundStream.begin(this, responses)))
                 .addMethod(
                         RpcFrame.CONTROL,
                         ServerCalls.asyncBidiStreamingCall(
-                                answers -> InboundStream.begin(this, answers)))
+                                responses -> InboundStream.begin(this, responses)))
                 .build();
     }
 
@@ -119,7 +119,7 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
         Executor executor = Objects.requireNonNullElse(processor.executor(), GroupThreads.BLOCKING);
         RpcContext context =
                 new Responder(resources.throttle().delayingSnapshots(respond), Optional.empty());
-        refusal(request.message())
+        rejection(request.message())
                 .or(() -> overload(heartbeats))
                 .ifPresentOrElse(
                         respond,
@@ -141,7 +141,7 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
     }
 
     /// The response to `request`, if this node rejects it.
-    Optional<Message> refusal(Message request) {
+    Optional<Message> rejection(Message request) {
         return refusals.apply(request).map(why -> error(RaftError.EBUSY, why));
     }
 
@@ -154,8 +154,8 @@ final class PeerRpcServer implements BindableService, AutoCloseable {
         return ErrorResponse.newBuilder().setErrorCode(code.getNumber()).setErrorMsg(why).build();
     }
 
-    Readership readership() {
-        return log.readership();
+    ReadActivity readActivity() {
+        return log.readActivity();
     }
 
     GroupResources resources() {

@@ -39,13 +39,13 @@ final class RaftLog implements CommandLog, AutoCloseable {
     private final Retention retention;
     private final RetentionClock clock;
     private final TailCache newest = new TailCache();
-    private final Readership readership = new Readership();
+    private final ReadActivity readActivity = new ReadActivity();
     private final EntrySearch search = new EntrySearch(this);
     private final CommittedPrefix committed = new CommittedPrefix(search::endOf);
     private final ConfigurationCache configurations = new ConfigurationCache(this::entry);
     private final LogWriter writer;
 
-private RaftLog(
+    private RaftLog(
             LogFiles files,
             Function<Bytes, Measure> measure,
             Retention retention,
@@ -88,10 +88,10 @@ private RaftLog(
     ///
     /// If the append fails, the entries below [#nextIndex] are durable, and the others may be.
     void append(List<NewEntry> entries) {
-writer.append(entries);
-}
+        writer.append(entries);
+    }
 
-/// Deletes the released segments that exceed the retention. Appends do not wait for this
+    /// Deletes the released segments that exceed the retention. Appends do not wait for this
     /// method, and the method does not wait for an append that the disk rejects.
     void expire() {
         expireBefore(1);
@@ -101,10 +101,10 @@ writer.append(entries);
     void expireBefore(long index) {
         retention.release(index);
         deleteOld();
-}
+    }
 
-void deleteOld() {
-retention.deleteOld(files.log(), this::headerInFiles, clock);
+    void deleteOld() {
+        retention.deleteOld(files.log(), this::headerInFiles, clock);
     }
 
     /// Begins a new segment if retention is waiting to delete the last one.
@@ -122,15 +122,15 @@ retention.deleteOld(files.log(), this::headerInFiles, clock);
         return files.log();
     }
 
-    Readership readership() {
-        return readership;
+    ReadActivity readActivity() {
+        return readActivity;
     }
 
     LogWriter writer() {
-return writer;
-}
+        return writer;
+    }
 
-TailCache tail() {
+    TailCache tail() {
         return newest;
     }
 
@@ -161,15 +161,15 @@ TailCache tail() {
 
     /// Allows retention to delete the entries below `index`.
     void releasePrefix(long index) {
-writer.releasePrefix(index);
-}
+        writer.releasePrefix(index);
+    }
 
-/// Deletes the entries from `index` on, and syncs. Fails for those of [#releasePrefix].
+    /// Deletes the entries from `index` on, and syncs. Fails for those of [#releasePrefix].
     void truncateSuffix(long index) {
-writer.truncateSuffix(index);
-}
+        writer.truncateSuffix(index);
+    }
 
-/// Where the log of a received snapshot is built and checked.
+    /// Where the log of a received snapshot is built and checked.
     StagedLog staged() {
         return staged;
     }
@@ -273,7 +273,7 @@ writer.truncateSuffix(index);
 
     @Override
     public StoredEntry read(long index) {
-        readership.read();
+        readActivity.read();
         return entry(index).stored();
     }
 

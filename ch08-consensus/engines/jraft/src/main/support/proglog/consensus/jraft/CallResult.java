@@ -7,10 +7,10 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /// How a call to another node has ended: with its response, or with a failure. Immutable.
-record CallResult(@Nullable Object answer, @Nullable Throwable failure) {
+record CallResult(@Nullable Object response, @Nullable Throwable failure) {
 
-    static CallResult answered(Object answer) {
-        return new CallResult(answer, null);
+    static CallResult of(Object response) {
+        return new CallResult(response, null);
     }
 
     static CallResult failed(Throwable failure) {
@@ -19,12 +19,12 @@ record CallResult(@Nullable Object answer, @Nullable Throwable failure) {
 
     /// Whether the other node has stored all that it was sent.
     boolean isStored() {
-        return answer instanceof AppendEntriesResponse response && response.getSuccess();
+        return response instanceof AppendEntriesResponse append && append.getSuccess();
     }
 
     /// Calls `callback` on this thread.
     void pass(InvokeCallback callback) {
-        callback.complete(answer, failure);
+        callback.complete(response, failure);
     }
 
     /// Calls `callback` on its own executor, if it has one.

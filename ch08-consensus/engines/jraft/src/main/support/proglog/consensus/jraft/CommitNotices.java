@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 /// groups' entries. A heartbeat commits only what the follower has acknowledged, so a notice waits
 /// for the responses to the entries in flight.
 ///
-/// A follower without a [Readership] gets its notice with the next [#sweep], unless an entry has
+/// A follower without a [ReadActivity] gets its notice with the next [#sweep], unless an entry has
 /// carried the commit index by then.
 final class CommitNotices {
 
@@ -63,7 +63,7 @@ final class CommitNotices {
             @Override
             public void complete(Object result, Throwable failure) {
                 callback.complete(result, failure);
-                ended(Readership.isUnread(result));
+                ended(ReadActivity.isUnread(result));
             }
 
             @Override

@@ -189,7 +189,7 @@ final class ControlStreams {
         private void deliver(ControlBatch.Item response) {
             Member member = members.get(response.group());
             if (member != null) {
-                member.listener().answered(response.frame());
+                member.listener().responded(response.frame());
             }
         }
 

@@ -15,11 +15,11 @@ final class EntryReader implements CommandLog.Entries {
     private final RaftLog entries;
     private final BiFunction<SegmentedLog, Long, LogCursor> cursors;
     private long index; // of the next entry
-    private Optional<Place> place = Optional.empty();
+    private Optional<OpenCursor> current = Optional.empty();
     private Optional<RaftEntry> lastFromDisk = Optional.empty();
 
     /// A cursor and its log, which may be replaced meanwhile.
-    private record Place(SegmentedLog log, LogCursor cursor, long next) {}
+    private record OpenCursor(SegmentedLog log, LogCursor cursor, long next) {}
 
     EntryReader(RaftLog entries, long index, BiFunction<SegmentedLog, Long, LogCursor> cursors) {
         this.cursors = cursors;
@@ -32,7 +32,7 @@ final class EntryReader implements CommandLog.Entries {
         entries.requireHeld(index);
         RaftEntry entry = entries.newest(index).orElseGet(this::read);
         index++;
-        entries.readership().read();
+        entries.readActivity().read();
         return entry.stored();
     }
 
@@ -41,7 +41,7 @@ final class EntryReader implements CommandLog.Entries {
             LogCursor cursor = cursorAt(log);
             try {
                 RaftEntry entry = RaftEntry.decode(index, cursor.next().value());
-                place = Optional.of(new Place(log, cursor, index + 1));
+                current = Optional.of(new OpenCursor(log, cursor, index + 1));
                 lastFromDisk = Optional.of(entry);
                 return entry;
             } catch (InterruptedException _) {
@@ -52,16 +52,14 @@ final class EntryReader implements CommandLog.Entries {
     }
 
     private LogCursor cursorAt(SegmentedLog log) {
-        Optional<Place> fitting =
-                place.filter(known -> known.log() == log && known.next() == index);
+        Optional<OpenCursor> fitting =
+                current.filter(known -> known.log() == log && known.next() == index);
         if (fitting.isPresent()) {
             return fitting.get().cursor();
         }
         closeCursor();
         LogCursor cursor = cursors.apply(log, index);
-        place =
-                Optional.of(
-                        new Place(log, cursor, -1)); // so that it is closed after a failure, too
+        current = Optional.of(new OpenCursor(log, cursor, -1)); // to close it after a failure, too
         return cursor;
     }
 
@@ -73,7 +71,7 @@ final class EntryReader implements CommandLog.Entries {
     }
 
     private void closeCursor() {
-        place.ifPresent(open -> open.cursor().close());
-        place = Optional.empty();
+        current.ifPresent(open -> open.cursor().close());
+        current = Optional.empty();
     }
 }

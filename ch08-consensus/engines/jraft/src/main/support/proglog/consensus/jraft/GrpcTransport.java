@@ -47,8 +47,8 @@ final class GrpcTransport implements RpcTransport, ClientResponseObserver<RpcFra
     }
 
     @Override
-    public void onNext(RpcFrame answer) {
-        listener.answered(answer);
+    public void onNext(RpcFrame response) {
+        listener.responded(response);
     }
 
     @Override

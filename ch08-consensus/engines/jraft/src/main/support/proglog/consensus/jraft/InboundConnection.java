@@ -31,13 +31,13 @@ abstract class InboundConnection implements Connection {
         this.appends = new AppendEntriesRequestProcessor(waiting);
     }
 
-    /// Sends `answer` without waiting, or drops it if the connection has ended.
-    abstract void answer(RpcFrame answer);
+    /// Sends `response` without waiting, or drops it if the connection has ended.
+    abstract void respond(RpcFrame response);
 
     /// Where the response to the call `id` goes.
     final Consumer<Message> responseTo(long id) {
         return response ->
-                answer(new RpcFrame(id, server.readership().mark(response, System.nanoTime())));
+                respond(new RpcFrame(id, server.readActivity().mark(response, System.nanoTime())));
     }
 
     /// Gives `entries` to JRaft on this thread, unless that might wait or overtake other entries.
@@ -55,7 +55,7 @@ abstract class InboundConnection implements Connection {
     private void append(long id, AppendEntriesRequest entries) {
         Consumer<Message> respond = responseTo(id);
         if (!hasEnded()) {
-            server.refusal(entries)
+            server.rejection(entries)
                     .ifPresentOrElse(
                             respond,
                             () ->

@@ -47,8 +47,8 @@ final class InboundLink extends InboundConnection implements PeerLink.Receiver {
     }
 
     @Override
-    void answer(RpcFrame answer) {
-        LinkTransport.write(link, answer.forLink(group), server.resources().isShared());
+    void respond(RpcFrame response) {
+        LinkTransport.write(link, response.forLink(group), server.resources().isShared());
     }
 
     @Override

@@ -9,17 +9,17 @@ import java.util.concurrent.locks.ReentrantLock;
 /// A gRPC stream with requests from another node, and the responses. Thread-safe.
 final class InboundStream extends InboundConnection implements StreamObserver<RpcFrame> {
 
-    private final ServerCallStreamObserver<RpcFrame> answers; // guarded by lock
+    private final ServerCallStreamObserver<RpcFrame> responses; // guarded by lock
     private final ReentrantLock lock = new ReentrantLock();
     private boolean isCompleted; // by this node; guarded by lock
 
-    private InboundStream(PeerRpcServer server, ServerCallStreamObserver<RpcFrame> answers) {
+    private InboundStream(PeerRpcServer server, ServerCallStreamObserver<RpcFrame> responses) {
         super(server);
-        this.answers = answers;
+        this.responses = responses;
     }
 
-    static InboundStream begin(PeerRpcServer server, StreamObserver<RpcFrame> answers) {
-        var stream = (ServerCallStreamObserver<RpcFrame>) answers;
+    static InboundStream begin(PeerRpcServer server, StreamObserver<RpcFrame> responses) {
+        var stream = (ServerCallStreamObserver<RpcFrame>) responses;
         InboundStream connection = new InboundStream(server, stream);
         server.begun(connection);
         stream.setOnCancelHandler(connection::ended);
@@ -36,11 +36,11 @@ final class InboundStream extends InboundConnection implements StreamObserver<Rp
     }
 
     @Override
-    void answer(RpcFrame answer) {
+    void respond(RpcFrame response) {
         lock.lock();
         try {
-            if (!isCompleted && !hasEnded() && !answers.isCancelled()) {
-                answers.onNext(answer);
+            if (!isCompleted && !hasEnded() && !responses.isCancelled()) {
+                responses.onNext(response);
             }
         } finally {
             lock.unlock();
@@ -53,7 +53,7 @@ final class InboundStream extends InboundConnection implements StreamObserver<Rp
         try {
             if (!isCompleted && !hasEnded()) {
                 isCompleted = true;
-                answers.onCompleted();
+                responses.onCompleted();
             }
         } finally {
             lock.unlock();
@@ -70,9 +70,9 @@ final class InboundStream extends InboundConnection implements StreamObserver<Rp
     public void close() {
         lock.lock();
         try {
-            if (!isCompleted && !hasEnded() && !answers.isCancelled()) {
+            if (!isCompleted && !hasEnded() && !responses.isCancelled()) {
                 isCompleted = true;
-                answers.onError(
+                responses.onError(
                         Status.ABORTED.withDescription("closed by Raft").asRuntimeException());
             }
         } finally {

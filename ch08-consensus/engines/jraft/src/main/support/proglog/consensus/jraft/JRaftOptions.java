@@ -46,7 +46,7 @@ final class JRaftOptions extends NodeOptions {
     /// JRaft caches no buffers: each sending thread would keep many of a MiB. The buffer for a
     /// piece of a snapshot starts with its full size, for it grows by a KiB at a time. The pools
     /// have a thread for each possible callback, for JRaft loses a callback without a thread.
-    static void size() {
+    static void setSystemProperties() {
         setUnlessSet("jraft.recyclers.maxCapacityPerThread", 0);
         setUnlessSet("jraft.byte_buf.size", MIB);
         setUnlessSet("jraft.internal.closure.threadpool.size.max", QUEUE);

@@ -21,7 +21,7 @@ import proglog.BackgroundFailures;
 @SPI(priority = 10)
 public final class JRaftTimers extends DefaultRaftTimerFactory {
 
-    // Long timeouts, as those of named logs, end on a grid, so that they share wake-ups.
+    // Long timeouts, as those of partitions, end on a grid, so that they share wake-ups.
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(4);
     private static final long GRID_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final Scheduler SCHEDULER = new TimerManager(1, "raft-heartbeat-timer-");

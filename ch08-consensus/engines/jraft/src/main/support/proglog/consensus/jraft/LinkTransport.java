@@ -35,7 +35,7 @@ record LinkTransport(PeerLink link, Listener listener, boolean isShared)
 
     @Override
     public void received(PeerLink.Frame frame) throws IOException {
-        listener.answered(RpcFrame.of(frame));
+        listener.responded(RpcFrame.of(frame));
     }
 
     @Override

@@ -5,11 +5,13 @@ import java.util.List;
 import proglog.consensus.ClusterNode;
 
 /// What a node does when its [JRaftStateMachine] reports an event. Thread-safe.
-record NodeEvents(JRaftNode raft, CommitIndexNotifier commitNotifier, NodeFailure failure) implements JRaftStateMachine.Events {
+record NodeEvents(JRaftNode raft, CommitIndexNotifier commitNotifier, NodeFailure failure)
+        implements JRaftStateMachine.Events {
 
-@Override
+    @Override
     public void leads(long term) {
-        List<ClusterNode> missing = raft.nodeDirectory().missing(raft.node().getCurrentConf().getPeers());
+        List<ClusterNode> missing =
+                raft.nodeDirectory().missing(raft.node().getCurrentConf().getPeers());
         if (!missing.isEmpty()) {
             var _ = raft.note(missing); // if it fails, the next leader tries again
         }
@@ -18,7 +20,7 @@ record NodeEvents(JRaftNode raft, CommitIndexNotifier commitNotifier, NodeFailur
     @Override
     public void applies(long index, long term) {
         raft.log().committed().applies(index, term);
-        raft.log().readership().applied(System.nanoTime());
+        raft.log().readActivity().applied(System.nanoTime());
     }
 
     @Override

@@ -27,7 +27,7 @@ final class PeerClient {
 
     private final PeerChannel channel;
     private final CatchUpThrottle throttle;
-    private final AtomicLong lastAnswer = new AtomicLong(System.nanoTime());
+    private final AtomicLong lastResponse = new AtomicLong(System.nanoTime());
     private final FollowerProgress progress = new FollowerProgress();
     private final RpcStream append;
     private final RpcStream control;
@@ -37,8 +37,8 @@ final class PeerClient {
     PeerClient(PeerChannel channel, CatchUpThrottle throttle, Optional<RpcStream.Sharing> sharing) {
         this.channel = channel;
         this.throttle = throttle;
-        this.append = new RpcStream(channel, RpcFrame.APPEND, this::answered, sharing);
-        this.control = new RpcStream(channel, RpcFrame.CONTROL, this::answered, sharing);
+        this.append = new RpcStream(channel, RpcFrame.APPEND, this::responded, sharing);
+        this.control = new RpcStream(channel, RpcFrame.CONTROL, this::responded, sharing);
     }
 
     boolean connect() {
@@ -75,7 +75,7 @@ final class PeerClient {
     /// Sends `request`. `callback` is called once, with the response or the failure.
     void send(Message request, InvokeCallback callback, long timeoutMillis) {
         if (isIdle() && !isSilent) {
-            answered(); // the silence begins with this request
+            responded(); // the silence begins with this request
         }
         if (request instanceof GetFileRequest) {
             fetchNanos = System.nanoTime();
@@ -107,8 +107,8 @@ final class PeerClient {
         return append.isIdle() && control.isIdle();
     }
 
-    private void answered() {
-        lastAnswer.set(System.nanoTime());
+    private void responded() {
+        lastResponse.set(System.nanoTime());
         isSilent = false;
     }
 
@@ -125,10 +125,10 @@ final class PeerClient {
         boolean isLate = isEntryLate || isControlLate;
         isSilent |= isLate;
         if (isLate
-                && now - lastAnswer.get() > Math.max(SILENCE_NANOS, slowness().toNanos())
+                && now - lastResponse.get() > Math.max(SILENCE_NANOS, slowness().toNanos())
                 && !isBusy(now)
                 && isConnected()) {
-            answered(); // the next connection gets the same time
+            responded(); // the next connection gets the same time
             cancelAll("it does not respond");
             channel.abandon();
         }

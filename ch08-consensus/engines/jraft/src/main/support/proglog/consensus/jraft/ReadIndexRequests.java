@@ -18,7 +18,7 @@ final class ReadIndexRequests {
 
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long ATTEMPT_MILLIS = 2_000;
-    private static final Status NO_ANSWER = new Status(RaftError.ETIMEDOUT, "no response");
+    private static final Status NO_RESPONSE = new Status(RaftError.ETIMEDOUT, "no response");
 
     private static final long FIRST_PAUSE_MILLIS = 20;
     private static final long LONGEST_PAUSE_MILLIS = 200;
@@ -34,7 +34,7 @@ final class ReadIndexRequests {
     /// Completes when this node has applied everything that is committed now. It retries for some
     /// seconds, since there is no response right after an election.
     CompletableFuture<Void> barrier() {
-        AtomicReference<String> trouble = new AtomicReference<>(NO_ANSWER.getErrorMsg());
+        AtomicReference<String> trouble = new AtomicReference<>(NO_RESPONSE.getErrorMsg());
         CompletableFuture<Void> result =
                 pending.future(
                         TIMEOUT_NANOS,
@@ -60,11 +60,11 @@ final class ReadIndexRequests {
         if (result.isDone()) {
             return;
         }
-        CompletableFuture<Status> answer =
+        CompletableFuture<Status> response =
                 new CompletableFuture<Status>()
-                        .completeOnTimeout(NO_ANSWER, ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
+                        .completeOnTimeout(NO_RESPONSE, ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
         var _ =
-                answer.thenAccept(status -> {
+                response.thenAccept(status -> {
                     if (!status.isOk()) {
                         trouble.set(String.valueOf(status.getErrorMsg()));
                         long pause = pauseMillis(Duration.ofNanos(System.nanoTime() - beganNanos));
@@ -79,7 +79,7 @@ final class ReadIndexRequests {
                         if (status.isOk()) {
                             result.complete(null); // even after the attempt has timed out
                         }
-                        answer.complete(status);
+                        response.complete(status);
                     });
         } catch (IllegalStateException _) {
             result.completeExceptionally(LogUnavailableException.closed());

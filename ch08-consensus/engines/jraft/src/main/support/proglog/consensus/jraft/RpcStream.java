@@ -36,7 +36,7 @@ final class RpcStream implements RpcTransport.Listener {
 
     private final PeerChannel channel;
     private final MethodDescriptor<RpcFrame, RpcFrame> method;
-    private final Runnable onAnswer;
+    private final Runnable onResponse;
     private final Optional<Sharing> sharing;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Long, Call> calls = new ConcurrentHashMap<>();
@@ -65,17 +65,17 @@ final class RpcStream implements RpcTransport.Listener {
         Optional<RpcTransport> control(RpcTransport.Listener listener);
     }
 
-    /// @param onAnswer runs for each response
+    /// @param onResponse runs for each response
     /// @param sharing empty for the cluster's own group
     RpcStream(
             PeerChannel channel,
             MethodDescriptor<RpcFrame, RpcFrame> method,
-            Runnable onAnswer,
+            Runnable onResponse,
             Optional<Sharing> sharing) {
         this.sharing = sharing;
         this.channel = channel;
         this.method = method;
-        this.onAnswer = onAnswer;
+        this.onResponse = onResponse;
         this.bytesInFlight = method == RpcFrame.APPEND ? channel.entryBytes() : new AtomicLong();
     }
 
@@ -155,7 +155,7 @@ final class RpcStream implements RpcTransport.Listener {
         return NANOS_PER_BYTE * bytesInFlight.get();
     }
 
-    /// When the first call since the last answered append failed, if one has.
+    /// When the first call since the last response to an append failed, if one has.
     Optional<Long> failingSinceNanos() {
         return failingSince;
     }
@@ -215,21 +215,21 @@ final class RpcStream implements RpcTransport.Listener {
     }
 
     @Override
-    public void answered(RpcFrame answer) {
-        onAnswer.run();
-        Call call = calls.get(answer.id());
+    public void responded(RpcFrame response) {
+        onResponse.run();
+        Call call = calls.get(response.id());
         if (call == null) {
             return;
         }
         call.heartbeatNanos().ifPresent(sent -> channel.noteResponse(System.nanoTime() - sent));
-        CallResult result = CallResult.answered(answer.message());
+        CallResult result = CallResult.of(response.message());
         long pause = call.notBefore() - System.nanoTime();
         if (pause > 0) {
             CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS, Runnable::run)
-                    .execute(() -> end(answer.id(), result, false));
+                    .execute(() -> end(response.id(), result, false));
         } else {
             boolean isAlone = bytesInFlight.get() == ownBytes.get();
-            end(answer.id(), result, isAlone && call.transport() instanceof LinkTransport);
+            end(response.id(), result, isAlone && call.transport() instanceof LinkTransport);
         }
     }
 
@@ -262,7 +262,7 @@ final class RpcStream implements RpcTransport.Listener {
         ownBytes.addAndGet(-call.bytes());
         if (sharing.isPresent() && !(call.callback().executor() instanceof Mailbox)) {
             // JRaft's own executor would start a thread for each group.
-            (result.answer() instanceof ReadIndexResponse
+            (result.response() instanceof ReadIndexResponse
                             ? GroupThreads.WORKERS
                             : GroupThreads.BLOCKING)
                     .execute(() -> result.pass(call.callback()));
@@ -271,7 +271,7 @@ final class RpcStream implements RpcTransport.Listener {
                 && result.isStored()
                 && (mayWait || calls.isEmpty())) {
             // If no other call is in flight, JRaft has sent all entries. It only counts this
-            // answer, which takes less time than to wake another thread.
+            // response, which takes less time than to wake another thread.
             result.pass(call.callback());
         } else {
             result.passOn(call.callback());

@@ -15,9 +15,9 @@ interface RpcTransport {
     /// Hears of a transport's events, on any thread.
     interface Listener {
 
-        void answered(RpcFrame answer);
+        void responded(RpcFrame response);
 
-        /// No request on `transport` will be answered. It may be told more than once.
+        /// No request on `transport` will get a response. It may be told more than once.
         void broke(RpcTransport transport, Throwable failure);
     }
 }

@@ -137,7 +137,7 @@ final class SnapshotDownload extends SnapshotCopier {
     private GetFileResponse fetchPiece(GetFileRequest request) throws IOException {
         Deadline deadline = Deadline.after(PATIENCE);
         do {
-            Object response = call(request).answer();
+            Object response = call(request).response();
             if (response instanceof GetFileResponse piece) {
                 if (!piece.hasErrorResponse()) {
                     return piece;
@@ -156,7 +156,8 @@ final class SnapshotDownload extends SnapshotCopier {
     }
 
     private CallResult call(GetFileRequest request) throws IOException {
-        leader.fetch(request, (answer, failure) -> results.add(new CallResult(answer, failure)));
+        leader.fetch(
+                request, (response, failure) -> results.add(new CallResult(response, failure)));
         try {
             CallResult result = results.take();
             if (!isCancelled) {

@@ -18,9 +18,9 @@ final class CallResultTest {
     void onlyASuccessfulResponseToEntriesCountsAsStored() {
         var response = AppendEntriesResponse.newBuilder().setTerm(1);
 
-        assertThat(CallResult.answered(response.setSuccess(true).build()).isStored()).isTrue();
-        assertThat(CallResult.answered(response.setSuccess(false).build()).isStored()).isFalse();
-        assertThat(CallResult.answered(ErrorResponse.getDefaultInstance()).isStored()).isFalse();
+        assertThat(CallResult.of(response.setSuccess(true).build()).isStored()).isTrue();
+        assertThat(CallResult.of(response.setSuccess(false).build()).isStored()).isFalse();
+        assertThat(CallResult.of(ErrorResponse.getDefaultInstance()).isStored()).isFalse();
         assertThat(CallResult.failed(new IOException("on purpose")).isStored()).isFalse();
     }
 
@@ -42,7 +42,7 @@ final class CallResultTest {
                     }
                 };
 
-        CallResult.answered("response").passOn(callback);
+        CallResult.of("response").passOn(callback);
 
         assertThat(TestNode.get(called)).isNotSameAs(Thread.currentThread());
     }

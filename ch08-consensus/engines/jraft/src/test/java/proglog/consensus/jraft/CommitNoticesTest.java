@@ -16,7 +16,7 @@ final class CommitNoticesTest {
 
     private final List<String> events = new ArrayList<>();
     private long nanos;
-    private final Readership follower = new Readership();
+    private final ReadActivity follower = new ReadActivity();
     private final CommitNotices notices =
             new CommitNotices(
                     () -> events.add(CommitNotices.isSending() ? "notice" : "heartbeat"),
@@ -31,7 +31,7 @@ final class CommitNoticesTest {
 
     @Test
     void anUnreadFollowerGetsItWithTheNextSweepUnlessAnEntryCarriesIt() {
-        acknowledge(Readership.UNREAD_ENTRIES);
+        acknowledge(ReadActivity.UNREAD_ENTRIES);
         notices.send();
         acknowledge(1);
         notices.sweep();
@@ -46,7 +46,7 @@ final class CommitNoticesTest {
 
     @Test
     void aFollowerWhoseReaderKeepsUpGetsItAtOnce() {
-        acknowledge(Readership.UNREAD_ENTRIES);
+        acknowledge(ReadActivity.UNREAD_ENTRIES);
         follower.read();
         acknowledge(1);
 
@@ -62,9 +62,10 @@ final class CommitNoticesTest {
         }
         Message response = AppendEntriesResponse.newBuilder().setTerm(1).setSuccess(true).build();
 
-        assertThat(Readership.isUnread(follower.mark(response, Readership.UNREAD_NANOS - 1)))
+        assertThat(ReadActivity.isUnread(follower.mark(response, ReadActivity.UNREAD_NANOS - 1)))
                 .isFalse();
-        assertThat(Readership.isUnread(follower.mark(response, Readership.UNREAD_NANOS))).isTrue();
+        assertThat(ReadActivity.isUnread(follower.mark(response, ReadActivity.UNREAD_NANOS)))
+                .isTrue();
     }
 
     // The response goes through its encoding on the wire.
@@ -72,13 +73,13 @@ final class CommitNoticesTest {
         for (int i = 0; i < entries; i++) {
             follower.applied(nanos);
         }
-        nanos += Readership.UNREAD_NANOS;
+        nanos += ReadActivity.UNREAD_NANOS;
         Message response =
                 follower.mark(
                         AppendEntriesResponse.newBuilder().setTerm(1).setSuccess(true).build(),
                         nanos);
         try {
-            CallResult.answered(RpcFrame.decode(new RpcFrame(1, response).encode()).message())
+            CallResult.of(RpcFrame.decode(new RpcFrame(1, response).encode()).message())
                     .pass(notices.counting((_, _) -> {}));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -92,8 +93,8 @@ final class CommitNoticesTest {
 
         notices.send();
         notices.send();
-        Stream.of(first, second).forEach(CallResult.answered("stored")::pass);
-        CallResult.answered("stored").pass(notices.counting((_, _) -> events.add("third")));
+        Stream.of(first, second).forEach(CallResult.of("stored")::pass);
+        CallResult.of("stored").pass(notices.counting((_, _) -> events.add("third")));
 
         assertThat(events).containsExactly("first", "second", "notice", "third");
     }

@@ -55,18 +55,18 @@ final class ConflictsTest {
 
     @Test
     void aLeaderMayRepeatCommittedEntriesAndReplaceTheOthers() {
-        assertThat(conflicts.refusal(entries(3, 4, 2, 2, 2, 3))).isEmpty();
-        assertThat(conflicts.refusal(entries(3, 6, 2, 3))).isEmpty();
-        assertThat(conflicts.refusal(entries(3, 7, 3))).isEmpty();
-        assertThat(conflicts.refusal(entries(3, 0, 0, 2))).isEmpty();
+        assertThat(conflicts.rejection(entries(3, 4, 2, 2, 2, 3))).isEmpty();
+        assertThat(conflicts.rejection(entries(3, 6, 2, 3))).isEmpty();
+        assertThat(conflicts.rejection(entries(3, 7, 3))).isEmpty();
+        assertThat(conflicts.rejection(entries(3, 0, 0, 2))).isEmpty();
         assertThat(reported).isEmpty();
     }
 
     @Test
     void aLeaderMayNotReplaceACommittedEntry() {
-        assertThat(conflicts.refusal(entries(3, 4, 2, 2, 3, 3))).isPresent();
-        assertThat(conflicts.refusal(entries(3, 2, 2, 3))).as("below the mark").isPresent();
-        assertThat(conflicts.refusal(entries(3, 5, 3))).as("a probe").isPresent();
+        assertThat(conflicts.rejection(entries(3, 4, 2, 2, 3, 3))).isPresent();
+        assertThat(conflicts.rejection(entries(3, 2, 2, 3))).as("below the mark").isPresent();
+        assertThat(conflicts.rejection(entries(3, 5, 3))).as("a probe").isPresent();
         assertThat(reported).hasSize(3).allMatch(why -> why.contains("up to entry 6 of term 2"));
     }
 
@@ -78,9 +78,9 @@ final class ConflictsTest {
             Logs.append(other, 2, 6);
             other.append(List.of(Logs.data(8, 2, 1, 8, 61)));
 
-            assertThat(conflicts.refusal(Fingerprint.addTo(probe, log))).isEmpty();
-            assertThat(conflicts.refusal(Fingerprint.addTo(entries(3, 7, 2), other))).isEmpty();
-            assertThat(conflicts.refusal(Fingerprint.addTo(probe, other))).isPresent();
+            assertThat(conflicts.rejection(Fingerprint.addTo(probe, log))).isEmpty();
+            assertThat(conflicts.rejection(Fingerprint.addTo(entries(3, 7, 2), other))).isEmpty();
+            assertThat(conflicts.rejection(Fingerprint.addTo(probe, other))).isPresent();
         }
     }
 
@@ -88,21 +88,21 @@ final class ConflictsTest {
     void aCandidateOfALaterTermGetsNoVoteWithoutTheCommittedEntries() {
         RequestVoteRequest.Builder candidate = RequestVoteRequest.newBuilder().setLastLogTerm(3);
 
-        assertThat(conflicts.refusal(candidate.setLastLogIndex(5).buildPartial())).isPresent();
-        assertThat(conflicts.refusal(candidate.setLastLogIndex(7).buildPartial())).isEmpty();
+        assertThat(conflicts.rejection(candidate.setLastLogIndex(5).buildPartial())).isPresent();
+        assertThat(conflicts.rejection(candidate.setLastLogIndex(7).buildPartial())).isEmpty();
         assertThat(reported).isEmpty();
     }
 
     @Test
     void aDeposedLeaderIsLeftToRaft() {
-        assertThat(conflicts.refusal(entries(1, 4, 1, 1))).isEmpty();
+        assertThat(conflicts.rejection(entries(1, 4, 1, 1))).isEmpty();
     }
 
     @Test
     void theOfferOfASnapshotMayNotContradictACommittedEntry() {
-        assertThat(conflicts.refusal(offer(5, 2))).isEmpty();
-        assertThat(conflicts.refusal(offer(7, 3))).isEmpty();
-        assertThat(conflicts.refusal(offer(5, 3))).isPresent();
+        assertThat(conflicts.rejection(offer(5, 2))).isEmpty();
+        assertThat(conflicts.rejection(offer(7, 3))).isEmpty();
+        assertThat(conflicts.rejection(offer(5, 3))).isPresent();
     }
 
     @Test
@@ -173,9 +173,9 @@ final class ConflictsTest {
 
     @Test
     void aRejectionNamesTheConflictingEntry() {
-        assertThat(conflicts.refusal(entries(3, 6, 3)).orElseThrow())
+        assertThat(conflicts.rejection(entries(3, 6, 3)).orElseThrow())
                 .startsWith("the leader's entry 6 conflicts");
-        assertThat(conflicts.refusal(entries(3, 3, 2, 2, 3)).orElseThrow())
+        assertThat(conflicts.rejection(entries(3, 3, 2, 2, 3)).orElseThrow())
                 .startsWith("the leader's entry 5 conflicts");
     }
 
@@ -184,8 +184,8 @@ final class ConflictsTest {
         var sameTerm = RequestVoteRequest.newBuilder().setLastLogTerm(2).setLastLogIndex(5);
         var atMark = RequestVoteRequest.newBuilder().setLastLogTerm(3).setLastLogIndex(6);
 
-        assertThat(conflicts.refusal(sameTerm.buildPartial())).isEmpty();
-        assertThat(conflicts.refusal(atMark.buildPartial())).isEmpty();
+        assertThat(conflicts.rejection(sameTerm.buildPartial())).isEmpty();
+        assertThat(conflicts.rejection(atMark.buildPartial())).isEmpty();
     }
 
     @Test
@@ -193,9 +193,9 @@ final class ConflictsTest {
         Logs.append(log, 3, 2);
         log.committed().applies(12, 3);
 
-        assertThat(conflicts.refusal(offer(5, 2))).isEmpty();
-        assertThat(conflicts.refusal(offer(5, 1))).isPresent();
-        assertThat(conflicts.refusal(offer(5, 3))).isPresent();
+        assertThat(conflicts.rejection(offer(5, 2))).isEmpty();
+        assertThat(conflicts.rejection(offer(5, 1))).isPresent();
+        assertThat(conflicts.rejection(offer(5, 3))).isPresent();
     }
 
     @Test
@@ -205,9 +205,9 @@ final class ConflictsTest {
         log.committed().applies(12, 3);
         log.files().truncatePrefix(11);
 
-        assertThat(conflicts.refusal(offer(5, 1))).isEmpty();
-        assertThat(conflicts.refusal(offer(5, 3))).isEmpty();
-        assertThat(conflicts.refusal(offer(5, 4))).isPresent();
+        assertThat(conflicts.rejection(offer(5, 1))).isEmpty();
+        assertThat(conflicts.rejection(offer(5, 3))).isEmpty();
+        assertThat(conflicts.rejection(offer(5, 4))).isPresent();
     }
 
     @Test

@@ -99,15 +99,15 @@ final class EntryReaderTest {
     }
 
     private void becomeUnread() {
-        for (int i = 0; i < Readership.UNREAD_ENTRIES; i++) {
-            log.readership().applied(0);
+        for (int i = 0; i < ReadActivity.UNREAD_ENTRIES; i++) {
+            log.readActivity().applied(0);
         }
         assertThat(isUnread()).isTrue();
     }
 
     private boolean isUnread() {
         var response = AppendEntriesResponse.newBuilder().setTerm(1).setSuccess(true).build();
-        return Readership.isUnread(log.readership().mark(response, Readership.UNREAD_NANOS));
+        return ReadActivity.isUnread(log.readActivity().mark(response, ReadActivity.UNREAD_NANOS));
     }
 
     private LogCursor follow(SegmentedLog files, long index) {

@@ -130,8 +130,9 @@ final class JRaftGroupsTest {
         List<String> texts = IntStream.range(0, 200).mapToObj(i -> "text " + i).toList();
         for (TestNode member : groups.getFirst()) {
             Object applier = PrivateMember.FSM_CALLER.get(raft(member));
-Object executor = PrivateMember.QUEUE_EXECUTOR.get(PrivateMember.APPLY_QUEUE.get(applier));
-var threads = (Queue<?>) PrivateMember.EXECUTOR_THREADS.get(executor);
+            Object executor =
+                    PrivateMember.QUEUE_EXECUTOR.get(PrivateMember.APPLY_QUEUE.get(applier));
+            var threads = (Queue<?>) PrivateMember.EXECUTOR_THREADS.get(executor);
             Background.until(() -> !((Thread) threads.element()).isAlive());
         }
 
@@ -183,8 +184,8 @@ var threads = (Queue<?>) PrivateMember.EXECUTOR_THREADS.get(executor);
         TestNode follower = group.get(1);
         var preVote = RequestVoteRequest.newBuilder().setPreVote(true).buildPartial();
         assertThat(
-                        new Rousing(members.get(1), follower.consensus().leadership(), 1)
-                                .refusal(preVote))
+                        new WakeRule(members.get(1), follower.consensus().leadership(), 1)
+                                .rejection(preVote))
                 .isPresent();
         TestNode.get(leader.consensus().barrier());
         Background.until(() -> wakings.get() > 0);
@@ -222,7 +223,8 @@ var threads = (Queue<?>) PrivateMember.EXECUTOR_THREADS.get(executor);
         List<Lock> locks =
                 blocked.stream()
                         .flatMap(group -> group.stream().skip(1))
-                        .map(member -> (Lock) Fields.read(NodeImpl.class, "writeLock", raft(member)))
+                        .map(member ->
+                                (Lock) Fields.read(NodeImpl.class, "writeLock", raft(member)))
                         .toList();
         List<CompletableFuture<?>> waiting = new ArrayList<>();
         locks.forEach(Lock::lock);

@@ -15,7 +15,7 @@ final class JRaftTimersTest {
 
     @BeforeAll
     static void sizeJRaft() {
-        JRaftOptions.size();
+        JRaftOptions.setSystemProperties();
     }
 
     @Test

@@ -179,7 +179,7 @@ final class PeerClientTest {
         assertThat(ended).containsExactly("entry");
     }
 
-    /// Accepts requests, and answers none.
+    /// Accepts requests, and responds to none.
     private static BindableService silent() {
         return () ->
                 ServerServiceDefinition.builder("proglog.consensus.Raft")

@@ -30,36 +30,36 @@ import proglog.consensus.TestNode;
 final class PooledQueueTest {
 
     private final NodeImpl node = new NodeImpl();
-private final FSMCallerImpl applier = new FSMCallerImpl();
-private final ExecutorService readTimer = Executors.newSingleThreadScheduledExecutor();
-private final Events proposals = Events.started();
-private final Events writes = Events.started();
-private final Events commits = Events.started();
-private final Events reads = Events.started();
-private final List<Events> queues = List.of(proposals, writes, commits, reads);
-private final CompletableFuture<Void> lock = new CompletableFuture<>();
+    private final FSMCallerImpl applier = new FSMCallerImpl();
+    private final ExecutorService readTimer = Executors.newSingleThreadScheduledExecutor();
+    private final Events proposals = Events.started();
+    private final Events writes = Events.started();
+    private final Events commits = Events.started();
+    private final Events reads = Events.started();
+    private final List<Events> queues = List.of(proposals, writes, commits, reads);
+    private final CompletableFuture<Void> lock = new CompletableFuture<>();
     private Runnable stop = () -> {};
 
     @BeforeAll
     static void sizeJRaft() {
-        JRaftOptions.size();
+        JRaftOptions.setSystemProperties();
     }
 
     @BeforeEach
-void assembleNode() {
-var log = new LogManagerImpl();
-var readService = new ReadOnlyServiceImpl();
-PrivateMember.LOG_MANAGER.set(node, log);
-PrivateMember.FSM_CALLER.set(node, applier);
-PrivateMember.READ_SERVICE.set(node, readService);
-PrivateMember.PROPOSAL_QUEUE.set(node, proposals);
-PrivateMember.WRITE_QUEUE.set(log, writes);
-PrivateMember.APPLY_QUEUE.set(applier, commits);
-PrivateMember.READ_QUEUE.set(readService, reads);
-PrivateMember.READ_TIMER.set(readService, readTimer);
-}
+    void assembleNode() {
+        var log = new LogManagerImpl();
+        var readService = new ReadOnlyServiceImpl();
+        PrivateMember.LOG_MANAGER.set(node, log);
+        PrivateMember.FSM_CALLER.set(node, applier);
+        PrivateMember.READ_SERVICE.set(node, readService);
+        PrivateMember.PROPOSAL_QUEUE.set(node, proposals);
+        PrivateMember.WRITE_QUEUE.set(log, writes);
+        PrivateMember.APPLY_QUEUE.set(applier, commits);
+        PrivateMember.READ_QUEUE.set(readService, reads);
+        PrivateMember.READ_TIMER.set(readService, readTimer);
+    }
 
-@AfterEach
+    @AfterEach
     void stopNode() {
         lock.complete(null);
         awaitEndOfOwnThreads();
@@ -120,7 +120,9 @@ PrivateMember.READ_TIMER.set(readService, readTimer);
 
         var isKnown =
                 CompletableFuture.supplyAsync(
-                        () -> Thread.currentThread().equals(PrivateMember.APPLY_THREAD.get(applier)),
+                        () ->
+                                Thread.currentThread()
+                                        .equals(PrivateMember.APPLY_THREAD.get(applier)),
                         commits::add);
 
         assertThat(TestNode.get(isKnown)).isTrue();
@@ -165,10 +167,11 @@ PrivateMember.READ_TIMER.set(readService, readTimer);
     }
 
     /// A queue of eight tasks that records how they are handled.
-    private static final class Events extends Disruptor<Object> implements ExceptionHandler<Object> {
+    private static final class Events extends Disruptor<Object>
+            implements ExceptionHandler<Object> {
 
         final Map<Long, Runnable> tasks = new ConcurrentHashMap<>();
-final List<Long> handled = new CopyOnWriteArrayList<>();
+        final List<Long> handled = new CopyOnWriteArrayList<>();
         final List<Long> batchEnds = new CopyOnWriteArrayList<>();
         final List<Throwable> failures = new CopyOnWriteArrayList<>();
         final AtomicInteger halts = new AtomicInteger();

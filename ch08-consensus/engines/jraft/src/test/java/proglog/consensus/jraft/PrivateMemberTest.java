@@ -23,15 +23,16 @@ final class PrivateMemberTest {
 
     @Test
     void namesAllThatAnotherVersionLacksAndNothingElse() {
-        ClassLoader other = new ClassLoader(LIBRARIES) {
-            @Override
-            public Class<?> loadClass(String name) throws ClassNotFoundException {
-                if (name.endsWith(".Replicator")) {
-                    throw new ClassNotFoundException(name);
-                }
-                return super.loadClass(name);
-            }
-        };
+        ClassLoader other =
+                new ClassLoader(LIBRARIES) {
+                    @Override
+                    public Class<?> loadClass(String name) throws ClassNotFoundException {
+                        if (name.endsWith(".Replicator")) {
+                            throw new ClassNotFoundException(name);
+                        }
+                        return super.loadClass(name);
+                    }
+                };
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> PrivateMember.requireAll(PrivateMember.findAll(other)))
@@ -58,6 +59,6 @@ final class PrivateMemberTest {
 
     @BeforeAll
     static void sizeJRaft() {
-        JRaftOptions.size();
+        JRaftOptions.setSystemProperties();
     }
 }

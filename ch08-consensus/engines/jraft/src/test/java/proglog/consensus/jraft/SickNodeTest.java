@@ -104,11 +104,11 @@ final class SickNodeTest {
         for (int round = 0;
                 round < 5 && sick.leads();
                 round++) { // past the cache of the last entries
-            CompletableFuture<?>[] answers =
+            CompletableFuture<?>[] responses =
                     IntStream.range(0, 300)
                             .mapToObj(_ -> sick.propose("more"))
                             .toArray(CompletableFuture[]::new);
-            TestNode.get(CompletableFuture.allOf(answers).exceptionally(_ -> null));
+            TestNode.get(CompletableFuture.allOf(responses).exceptionally(_ -> null));
         }
         System.gc(); // the cache of read entries holds them weakly
         cluster.start(away);

@@ -190,15 +190,15 @@ final class SnapshotCopyTest {
     @Test
     void aDownloadGoesOnWhereItWasInterrupted() throws Exception {
         JRaftSnapshotStorage storage = storage(Files.createDirectory(root.resolve("other")));
-        List<GetFileRequest> asked = new ArrayList<>();
+        List<GetFileRequest> requests = new ArrayList<>();
         List<GetFileRequest> served = new ArrayList<>();
 
         SnapshotDownload download =
                 download(
                         storage,
                         (request, callback) -> {
-                            asked.add(request);
-                            if (asked.size() >= 4 && asked.size() < 8) {
+                            requests.add(request);
+                            if (requests.size() >= 4 && requests.size() < 8) {
                                 callback.complete(null, new IOException("the connection broke"));
                             } else {
                                 served.add(request);
@@ -207,20 +207,20 @@ final class SnapshotCopyTest {
                         });
 
         assertThat(download.isOk()).as("%s", download).isTrue();
-        assertThat(served).doesNotHaveDuplicates().hasSize(asked.size() - 4);
+        assertThat(served).doesNotHaveDuplicates().hasSize(requests.size() - 4);
         assertThat(storage.getLastSnapshotIndex()).isEqualTo(INDEX);
     }
 
     @Test
     void aDownloadEndsAtOnceWhenTheLeaderHasWithdrawnTheSnapshot() throws Exception {
         Path folder = Files.createDirectory(root.resolve("other"));
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger requests = new AtomicInteger();
 
         SnapshotDownload download =
                 download(
                         storage(folder),
                         (request, callback) -> {
-                            if (asked.incrementAndGet() == 3) {
+                            if (requests.incrementAndGet() == 3) {
                                 FileService.getInstance().removeReader(request.getReaderId());
                             }
                             serve(request, callback);
@@ -228,7 +228,7 @@ final class SnapshotCopyTest {
 
         assertThat(download.getErrorMsg()).isEqualTo("the leader has withdrawn it");
         assertThat(download.getRaftError()).isNotEqualTo(RaftError.EIO);
-        assertThat(asked).hasValue(3);
+        assertThat(requests).hasValue(3);
         assertThat(folder).isEmptyDirectory();
     }
 

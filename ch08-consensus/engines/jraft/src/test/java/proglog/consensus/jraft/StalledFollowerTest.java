@@ -125,7 +125,8 @@ final class StalledFollowerTest {
         CompletableFuture<Void> end = new CompletableFuture<>();
         for (TestNode node : others) {
             var service = (AbstractClientService) raft(node).getRpcService();
-            ((PeerRpcClient) service.getRpcClient()).shun(JRaftOptions.peer(follower.node()), end);
+            ((PeerRpcClient) service.getRpcClient())
+                    .failCallsTo(JRaftOptions.peer(follower.node()), end);
         }
         return end;
     }
@@ -144,7 +145,10 @@ final class StalledFollowerTest {
     private long offers() {
         var group = (ReplicatorGroup) PrivateMember.REPLICATORS.get(raft(cluster.leader()));
         return Optional.ofNullable(group.getReplicator(JRaftOptions.peer(follower.node())))
-                .map(id -> (long) Fields.read(Replicator.class, "installSnapshotCounter", id.getData()))
+                .map(id ->
+                        (long)
+                                Fields.read(
+                                        Replicator.class, "installSnapshotCounter", id.getData()))
                 .orElse(0L);
     }
 

@@ -113,7 +113,7 @@ final class WorkersTest {
 
     @Test
     void electionsThatWaitForTheDiskHoldUpNoOtherElection() {
-        JRaftOptions.size();
+        JRaftOptions.setSystemProperties();
         var timer = NodeImpl.TIMER_FACTORY.getElectionTimer(true, "test");
         CompletableFuture<String> other = new CompletableFuture<>();
         for (int i = 0; i <= Runtime.getRuntime().availableProcessors(); i++) {

@@ -11,13 +11,13 @@ import proglog.consensus.Leadership;
 /// What a request of another member means for a member's [Quiescence]. Immutable.
 ///
 /// @param term the latest that the member has heard of
-record Rousing(Quiescence quiescence, Leadership leadership, long term) {
+record WakeRule(Quiescence quiescence, Leadership leadership, long term) {
 
     private static final long LEADER_WAKES_MILLIS = 2_000;
 
     /// Wakes the member if `request` needs that. Returns why the member rejects the request, if it
     /// does.
-    Optional<String> refusal(Message request) {
+    Optional<String> rejection(Message request) {
         switch (request) {
             case AppendEntriesRequest heartbeat
                     when heartbeat.getEntriesCount() == 0 && heartbeat.getTerm() == term -> {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The mark is a field that JRaft's message does not declare. An older leader ignores it, and an
 /// older follower never sets it.
-final class Readership {
+final class ReadActivity {
 
     static final int UNREAD_ENTRIES = 16;
     static final long UNREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
