@@ -17,18 +17,18 @@
 /// **Membership.** [ConfigurationChanges] adds or removes one voter at a time. JRaft knows only
 /// addresses, so [NodeDirectory] replicates the names.
 ///
-/// **Many groups.** The cluster's own group keeps JRaft's threads. The groups of named logs,
+/// **Many groups.** The cluster's own group keeps JRaft's threads. The groups of partitions,
 /// [JRaftGroups], have no threads of their own: [PooledQueue] runs JRaft's queues on [Workers], and
 /// [ControlStreams] merges their heartbeats. A worker writes to a link after its queued tasks, so
 /// the entries of many groups share a write. A group that blocks keeps its thread, and another
-/// thread takes over.
+/// thread takes over. [Quiescence] stops the timers and heartbeats of an idle group.
 ///
 /// **Watchdog.** [NodeGuard] exposes a group to the process's watchdog, which isolates a stalled
 /// member and finally fails it. [Conflicts] rejects a leader that would replace committed entries.
 ///
-/// Left out: groups share no sync, and idle groups still send heartbeats. JRaft is not forked, but
-/// [PrivateField] reaches into it, so an upgrade of JRaft needs a review of that class's callers.
-/// `PrivateFieldTest` lists the fields.
+/// Left out: groups share no sync. JRaft is not forked, but the source directory `internals`
+/// reaches into it. [PrivateMember] lists where, and that directory's README says what an upgrade
+/// would break.
 @NullMarked
 package proglog.consensus.jraft;
 
