@@ -33,6 +33,10 @@ final class SubjectsTest {
                     new Subjects("broker/topics/src/main", "broker/README.md", Set.of()),
                     new Subjects("broker/kafka/src/main", "broker/README.md", Set.of()),
                     new Subjects(
+                            "ch08-consensus/engines/jraft/src/main",
+                            "ch08-consensus/engines/jraft/README.md",
+                            Set.of()),
+                    new Subjects(
                             "ch10-deploy/src/main/cli",
                             "ch10-deploy/src/main/cli/README.md",
                             Set.of("NodeLauncher -> Main"))); // a node is a process of the same
