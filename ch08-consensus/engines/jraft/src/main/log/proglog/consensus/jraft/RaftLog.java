@@ -43,7 +43,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
     private final EntrySearch search = new EntrySearch(this);
     private final CommittedPrefix committed = new CommittedPrefix(search::endOf);
     private final ConfigurationCache configurations = new ConfigurationCache(this::entry);
-    private final LogWriter writer;
+    private final RaftLogWriter writer;
 
     private RaftLog(
             LogFiles files,
@@ -55,7 +55,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
         this.staged = new StagedLog(files, this);
         this.retention = retention;
         this.clock = clock;
-        this.writer = new LogWriter(this, files, measure, end);
+        this.writer = new RaftLogWriter(this, files, measure, end);
         newest.clear(end.nextIndex());
     }
 
@@ -126,7 +126,7 @@ final class RaftLog implements CommandLog, AutoCloseable {
         return readActivity;
     }
 
-    LogWriter writer() {
+    RaftLogWriter writer() {
         return writer;
     }
 

@@ -15,7 +15,7 @@ import proglog.storage.SegmentedLog;
 
 /// Makes the changes of a [RaftLog], one at a time, and publishes the log's new end. Readers need
 /// no lock. Thread-safe.
-final class LogWriter {
+final class RaftLogWriter {
 
     private final RaftLog log;
     private final LogFiles files;
@@ -27,7 +27,7 @@ final class LogWriter {
     private volatile LogEnd end; // written under changing
     private volatile long floor = 1; // Raft needs all entries from here on; written under changing
 
-    LogWriter(RaftLog log, LogFiles files, Function<Bytes, Measure> measure, LogEnd end) {
+    RaftLogWriter(RaftLog log, LogFiles files, Function<Bytes, Measure> measure, LogEnd end) {
         this.log = log;
         this.files = files;
         this.measure = measure;
