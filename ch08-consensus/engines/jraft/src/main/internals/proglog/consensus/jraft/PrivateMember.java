@@ -155,7 +155,7 @@ enum PrivateMember {
         return Objects.requireNonNull(FOUND.get(this), declaration);
     }
 
-    /// The value of this field in `owner`.
+    /// The value of this field in `owner`. In a started node, only [#PAUSE_TIMER] may be null.
     Object get(Object owner) {
         try {
             return ((Field) member()).get(owner);
