@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.core.ReadOnlyServiceImpl;
 import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.dsl.Disruptor;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -155,6 +156,20 @@ final class PooledQueueTest {
 
         assertThat(TestNode.get(next).getName()).startsWith("raft-worker-");
         assertThat(proposals.handled).containsExactly(0L, 1L);
+    }
+
+    @Test
+    void afterQuiescenceEachQueueGetsNewEventsOfItsOwnKind() {
+        Quiescence quiescence = new Quiescence();
+        stop = PooledQueue.replaceThreadsOf(node, quiescence);
+        awaitEndOfOwnThreads();
+        assertThat(quiescence.quiesce(Duration.ZERO)).isTrue();
+
+        queues.forEach(queue -> TestNode.get(queue.nextThread()));
+
+        assertThat(queues.stream().map(queue -> queue.get(0).getClass().getSimpleName()))
+                .containsExactly(
+                        "LogEntryAndClosure", "StableClosureEvent", "ApplyTask", "ReadIndexEvent");
     }
 
     private void replaceThreads() {
