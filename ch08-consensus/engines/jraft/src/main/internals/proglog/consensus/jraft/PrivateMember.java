@@ -6,6 +6,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.EnumMap;
@@ -123,6 +124,8 @@ enum PrivateMember {
     private Optional<AccessibleObject> find(ClassLoader libraries) {
         try {
             return Stream.of(candidates(Class.forName(className, false, libraries)))
+                    // A synthetic constructor has a nameless parameter, and would look like new().
+                    .filter(member -> !((Member) member).isSynthetic())
                     .filter(member -> declaration.equals(declarationOf(member)))
                     .filter(AccessibleObject::trySetAccessible)
                     .findFirst();
