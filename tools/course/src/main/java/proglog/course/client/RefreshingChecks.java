@@ -18,7 +18,8 @@ public abstract class RefreshingChecks extends ResolverChecks {
     private static final String AGAIN = "Ask again every config.interval(), and report the result.";
     private static final String MAJORITY =
             "Ask every server that you know, and believe only a leader that more than half of the"
-                    + " listed servers name. If the lists differ, report the most frequent one.";
+                    + " listed servers name. If the lists differ, report the most frequent one,"
+                    + " but count the leader of every response.";
 
     private WatchedChannel resolve(Duration interval) {
         WatchedChannel channel = start(interval, "a");
@@ -82,6 +83,12 @@ public abstract class RefreshingChecks extends ResolverChecks {
                     believe(others.getLast(), voters, known);
                     requireSteady(channel, text(voters, known));
                 }
+                // Now the response with the old list makes the majority.
+                believe(
+                        stale,
+                        voters.equals(all) ? List.of(stale, leader) : all,
+                        Optional.of(leader));
+                requireSteady(channel, text(voters, Optional.of(leader)));
             }
         }
         believe(all.get(1), all, Optional.of(all.get(1)));

@@ -148,11 +148,15 @@ public abstract class UdpChecks extends SocketChecks {
     @Test
     void dropsAClosedNode() throws IOException {
         GossipNode a = start("a", "tag of a");
-        start("b", "tag of b", a);
+        GossipNode b = start("b", "tag of b", a);
         GossipNode c = start("c", "tag of c", a);
         awaitAgreement(TO_JOIN, SEND);
         closeAndFree("c", c.address());
         awaitAgreement(TO_DROP, "Does the thread tick every 20 ms, and renew what members() has?");
+        closeAndFree("b", b.address());
+        awaitAgreement(
+                TO_DROP,
+                "The last node gets no packet, so its ticks alone have to change members().");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import proglog.course.Log;
+import proglog.course.NearMisses;
 import proglog.course.SourceOrder;
 import proglog.course.Story;
 
@@ -96,7 +97,13 @@ public abstract class HttpChecks {
                             "/other/records/0")) {
                 curl.call("GET", path, "").expectError(404, "That path is no route.");
             }
-            curl.call("POST", "/other", HELLO).expectError(404, "That path is no route.");
+            for (String word : NearMisses.of("records")) {
+                for (String rest : List.of("", "/", "/0", "/?offset=0")) {
+                    String path = "/" + word.replace(" ", "%20") + rest;
+                    curl.call("GET", path, "").expectError(404, "That path is no route.");
+                    curl.call("POST", path, HELLO).expectError(404, "That path is no route.");
+                }
+            }
         }
     }
 

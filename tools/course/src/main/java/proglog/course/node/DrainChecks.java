@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
@@ -63,6 +64,13 @@ abstract class DrainChecks extends NodeChecks {
                     int attempts =
                             cluster.count("transferLeadership") == 0 ? 1 : 0; // whichever is first
                     List.of("b", "c").forEach(name -> cluster.silence(name, attempts));
+                    if (attempts > 0) { // real Raft waits for a silent node for seconds
+                        cluster.step("the first attempt takes longer than the grace");
+                        var _ =
+                                a.raft()
+                                        .holdChanges()
+                                        .completeOnTimeout(null, 300, TimeUnit.MILLISECONDS);
+                    }
                 };
 
         a.close(HAND_OVER);

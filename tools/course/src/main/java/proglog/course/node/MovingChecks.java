@@ -38,6 +38,7 @@ public abstract class MovingChecks {
     private final Steps cluster = new Steps();
     private final Iterator<ClusterNode> free = Engines.localNodes("1", "2", "3", "4").iterator();
     private final Map<String, InetSocketAddress> dns = new ConcurrentHashMap<>();
+    private final Map<String, Integer> ownLookups = new ConcurrentHashMap<>();
     private final AtomicInteger lookups = new AtomicInteger();
     private final List<GossipNode> started = new ArrayList<>();
 
@@ -56,21 +57,26 @@ public abstract class MovingChecks {
         throw new UnsupportedOperationException("stage empty-disks");
     }
 
-    /// Starts a node at a new address, and returns when it has asked DNS.
     private GossipNode start(String name, String tag) throws IOException {
+        return start(name, tag, PEERS);
+    }
+
+    /// Starts a node at a new address, and returns when it has asked DNS.
+    private GossipNode start(String name, String tag, List<String> seeds) throws IOException {
+        ownLookups.remove(name);
         InetSocketAddress listen = newAddress();
-        AtomicInteger asked = new AtomicInteger(); // for its own name
+
         cluster.step("%s starts at a new address, which DNS does not know yet".formatted(name));
         Dns names =
                 other -> {
                     Optional<InetSocketAddress> found = Optional.ofNullable(dns.get(other));
-                    asked.addAndGet(other.equals(name) ? 1 : 0);
+                    ownLookups.merge(name, other.equals(name) ? 1 : 0, Integer::sum);
                     lookups.incrementAndGet();
                     return found;
                 };
         GossipNode node;
         try {
-            node = gossip().start(name, listen, PEERS, tag, names);
+            node = gossip().start(name, listen, seeds, tag, names);
         } catch (NoSuchElementException missing) {
             throw cluster.story(
                     "The start needs an address that DNS does not have.",
@@ -80,12 +86,16 @@ public abstract class MovingChecks {
         started.add(node);
         cluster.require(
                 listen.equals(node.address()), "address() is not `listen`.", "Bind `listen`.");
+        awaitLookups(name);
+        return node;
+    }
+
+    private void awaitLookups(String name) {
         cluster.require(
                 Deadline.after(Duration.ofSeconds(5))
-                        .poll(Duration.ofMillis(5), () -> asked.get() > 2),
+                        .poll(Duration.ofMillis(5), () -> ownLookups.getOrDefault(name, 0) > 2),
                 name + " does not go on asking DNS for its own name.",
                 LOOK_UP);
-        return node;
     }
 
     private void requireMeeting(GossipNode a, GossipNode b, Map<String, String> tags) {
@@ -187,6 +197,37 @@ public abstract class MovingChecks {
         GossipNode moved = start("a", "2");
         publish("a", moved);
         requireMeeting(moved, x, Map.of("a", "2", "x", "1"));
+    }
+
+    @Test
+    void followsItsOwnNameWhileNoSeedHasAnAddress() throws IOException {
+        try (var former = new DatagramSocket(0, Layout.HOST)) {
+            List<String> names = List.of("x", "y");
+            cluster.step("DNS has a former address for x and y, and none for their seeds");
+            names.forEach(name ->
+                    dns.put(name, new InetSocketAddress(Layout.HOST, former.getLocalPort())));
+            GossipNode x = start("x", "1");
+            GossipNode y = start("y", "1");
+
+            publish("x", x);
+            cluster.step("DNS drops the address of y");
+            dns.remove("y");
+            ownLookups.clear();
+            names.forEach(this::awaitLookups);
+
+            dns.put("alias", y.address());
+            cluster.step("z has the present addresses of x and y as its seeds");
+            GossipNode z = start("z", "1", List.of("x", "alias"));
+            cluster.require(
+                    NodeChecks.eventually(() -> z.members().size() > 1),
+                    "z finds no member.",
+                    LOOK_UP);
+            former.setSoTimeout(1_000);
+            cluster.require(
+                    isSilent(former),
+                    "x or y still announces its former address.",
+                    "Announce listen while the node's own name has none. " + LOOK_UP);
+        }
     }
 
     private static boolean isSilent(DatagramSocket socket) {

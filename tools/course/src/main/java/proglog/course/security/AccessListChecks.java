@@ -12,10 +12,14 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import javax.naming.ldap.Rdn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.course.NearMisses;
 import proglog.course.SourceOrder;
 import proglog.course.Story;
 
@@ -89,7 +93,14 @@ public abstract class AccessListChecks {
         try (Guarded server = serve(ours.server(), ROOT_ONLY)) {
             server.expect(
                     Client.named("root", ours),
-                    List.of("log.v1.Log/Truncate", "log.v1.Log/ConsumeAndDelete", "a.Shop/Produce"),
+                    Stream.concat(
+                                    Stream.of(
+                                            "log.v1.Log/Truncate",
+                                            "log.v1.Log/ConsumeAndDelete",
+                                            "a.Shop/Produce"),
+                                    NearMisses.of(ONE.getFirst()).stream()
+                                            .filter(name -> !name.contains(" ")))
+                            .toList(),
                     PERMISSION_DENIED,
                     "No action allows this method, which someone added later. Deny by default, and"
                             + " compare the full name.");
@@ -155,8 +166,9 @@ public abstract class AccessListChecks {
         String advice = "The name is the whole value of CN. Parse the subject with LdapName.";
         try (Guarded server = serve(ours.server(), ROOT_ONLY)) {
             server.expect(Client.withSubject("OU=Sales,CN=root,O=Shop", ours), ONE, OK, advice);
-            for (String subject :
-                    List.of("CN=roo", "CN=rooter", "CN=Root", "O=Shop\\,CN=root,CN=nobody")) {
+            List<String> subjects = new ArrayList<>(List.of("O=Shop\\,CN=root,CN=nobody"));
+            NearMisses.of("root").forEach(name -> subjects.add("CN=" + Rdn.escapeValue(name)));
+            for (String subject : subjects) {
                 server.expect(Client.withSubject(subject, ours), ONE, PERMISSION_DENIED, advice);
             }
         }
