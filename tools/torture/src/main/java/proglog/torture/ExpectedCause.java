@@ -10,6 +10,8 @@ enum ExpectedCause {
             "Input/output error|FailedSyncException",
             FaultKind.FAILING_SYNC,
             FaultKind.FAILING_READS),
+    /// `FileDescriptor.sync` does not say which error it got.
+    FAILED_SYNC("SyncFailedException", FaultKind.FAILING_SYNC, FaultKind.FULL_DISK),
     /// The run fills the disk.
     NO_SPACE("No space left on device", FaultKind.FULL_DISK),
     /// The shim rejects new files and sockets with `EMFILE`.
