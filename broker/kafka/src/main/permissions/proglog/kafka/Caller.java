@@ -43,7 +43,8 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
     /// in that client's certificate.
     static final AttributeKey<Subject> USER = AttributeKey.valueOf("proglog.user");
 
-    private static final int MAX_OBJECT = 320; // more than any name; the rules cache decisions
+    // The longest name of any resource. The rules cache their decisions, with the names.
+    private static final int MAX_OBJECT = Limits.TRANSACTIONAL_ID_CHARACTERS;
 
     /// Throws an `IllegalArgumentException` if there are `rules`, but neither a user nor a
     /// certificate with a name.

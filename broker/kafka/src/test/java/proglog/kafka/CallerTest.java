@@ -110,6 +110,17 @@ final class CallerTest {
     }
 
     @Test
+    void aRuleCoversTheLongestTransactionalId() {
+        Caller caller = with("transactions/a*", "produce");
+        String longest = "a".repeat(Limits.TRANSACTIONAL_ID_CHARACTERS);
+
+        caller.requireOnTransaction(longest);
+
+        assertThat(caller.seesTransaction(longest)).isTrue();
+        assertThat(caller.seesTransaction(longest + "a")).isFalse();
+    }
+
+    @Test
     void aDenialNamesTheRuleThatIsMissing() {
         Caller caller = with("logs/b", "consume");
 
