@@ -82,7 +82,8 @@ record AnswerCommand(Project project, PrintStream out) {
         kept.ifPresent(folder ->
                 out.printf("your previous files are saved in %s%n", project.shown(folder)));
         out.printf(
-                "your project has the model answer of stage %s now%n",
+                "your project has the model %s stage %s now%n",
+                stages.size() == 1 ? "answer of" : "answers up to",
                 Stage.names(Stage.latest(stages)));
         return new StageProgress(project, out).next();
     }
