@@ -1,5 +1,6 @@
 package proglog.learn;
 
+import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -161,7 +162,11 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
                         project.scratch().resolve("run"),
                         PATIENCE);
         List<String> names = stages.stream().map(project.answers()::test).toList();
-        return (isDebugged ? tests.debugged(out) : tests)
-                .run(List.of(Trial.ofStages(names).with(route.flag())));
+        boolean isTerminal =
+                Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+        try (var ticker = new CheckTicker(out, isTerminal)) {
+            return (isDebugged ? tests.debugged(out) : tests)
+                    .run(List.of(Trial.ofStages(names).with(route.flag())), ticker);
+        }
     }
 }

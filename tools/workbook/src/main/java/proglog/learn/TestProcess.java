@@ -3,6 +3,7 @@ package proglog.learn;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,15 +90,24 @@ record TestProcess(
         }
     }
 
+    /// Gets the lines of results so far, once a second. The last line may be incomplete.
+    interface Watcher {
+        void see(Duration elapsed, List<String> results);
+    }
+
     Outcome run(List<Trial> trials) {
+        return run(trials, (_, _) -> {});
+    }
+
+    Outcome run(List<Trial> trials, Watcher watcher) {
         try {
             Folders.emptied(notes);
             Path jobs = notes.resolve("trials");
             Files.write(jobs, trials.stream().map(Trial::line).toList());
             Path results = notes.resolve("results");
             Path printed = notes.resolve("printed.txt");
-            boolean isDone = run(jobs, results, printed);
-            List<String> lines = Files.exists(results) ? Files.readAllLines(results) : List.of();
+            boolean isDone = run(jobs, results, printed, watcher);
+            List<String> lines = lines(results);
             if (isDone && !lines.contains("end")) {
                 throw new StuckException(
                         "the tests did not run; what they printed is in " + printed);
@@ -112,7 +122,7 @@ record TestProcess(
         }
     }
 
-    private boolean run(Path jobs, Path results, Path printed) throws IOException {
+    private boolean run(Path jobs, Path results, Path printed, Watcher watcher) throws IOException {
         Process process =
                 new ProcessBuilder(command(jobs, results))
                         .directory(folder.toFile())
@@ -122,7 +132,13 @@ record TestProcess(
         Thread end = new Thread(process::destroyForcibly);
         Runtime.getRuntime().addShutdownHook(end); // Ctrl-C ends both
         try {
-            return process.waitFor(patience.toSeconds(), TimeUnit.SECONDS);
+            for (long second = 1; second <= patience.toSeconds(); second++) {
+                if (process.waitFor(1, TimeUnit.SECONDS)) {
+                    return true;
+                }
+                watcher.see(Duration.ofSeconds(second), lines(results));
+            }
+            return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StuckException("interrupted while the tests ran", e);
@@ -130,6 +146,12 @@ record TestProcess(
             process.destroyForcibly();
             Runtime.getRuntime().removeShutdownHook(end);
         }
+    }
+
+    // The file may end within a character, which Files.readAllLines would reject.
+    private static List<String> lines(Path results) throws IOException {
+        byte[] bytes = Files.exists(results) ? Files.readAllBytes(results) : new byte[0];
+        return new String(bytes, StandardCharsets.UTF_8).lines().toList();
     }
 
     private List<String> command(Path jobs, Path results) {
