@@ -93,7 +93,7 @@ public final class Launcher {
     private static int runPod(Class<?> main, List<String> words) {
         try {
             Class<?> pod =
-                    Class.forName(main.getPackageName() + ".Pod", true, main.getClassLoader());
+                    Class.forName(main.getPackageName() + ".Pod", false, main.getClassLoader());
             if (words.getFirst().equals("image")) {
                 Path context = Path.of("target", "image");
                 delete(Files.createDirectories(context));
@@ -103,7 +103,10 @@ public final class Launcher {
             } else {
                 System.setProperty("MYLOG_NAME", "localhost");
                 System.setProperty("MYLOG_BIND", Layout.HOST.getHostAddress());
-                System.setProperty("MYLOG_DATA", DATA.resolve("pod").toString());
+                // Raft's files hold the voter's address.
+                String data = port() == PodProcess.USUAL_PORT ? "pod" : "pod-" + port();
+                System.setProperty("MYLOG_DATA", DATA.resolve(data).toString());
+                System.setProperty(PodProcess.FIRST_PORT, String.valueOf(port()));
                 System.setProperty(
                         "MYLOG_CERTS", Engines.certificates(DATA.resolve("certs")).toString());
                 pod.getMethod("main", String[].class).invoke(null, (Object) new String[0]);

@@ -31,10 +31,16 @@ public record PodProcess(
         Dns.GossipStarter gossip,
         Round<Map<String, String>> admit) {
 
-    private static final int RPC = 8400;
-    private static final int GOSSIP = 8401;
-    private static final int RAFT = 8402;
-    private static final int ADMIN = 8403;
+    /// The system property that moves the ports outside a container. It is no variable, because
+    /// Kubernetes sets `MYLOG_PORT` for a service of that name.
+    static final String FIRST_PORT = "proglog.course.pod.port";
+
+    static final int USUAL_PORT = 8400;
+
+    private static final int RPC = Integer.getInteger(FIRST_PORT, USUAL_PORT);
+    private static final int GOSSIP = RPC + 1;
+    private static final int RAFT = RPC + 2;
+    private static final int ADMIN = RPC + 3;
     private static final Duration GRACE = Duration.ofSeconds(5);
     private static final Duration PERIOD = Duration.ofMillis(250);
 
@@ -135,6 +141,7 @@ public record PodProcess(
             reconcile(self, peers, node.raft(), admin);
         }
         System.out.println(name + " runs " + (kind == EngineKind.COURSE ? ownRaft() : kind));
+        System.out.println(name + " has the admin port " + ADMIN);
         System.out.println(name + " serves clients at " + self.rpcAddress());
         System.err.println("Raft has stopped: " + node.failure().join());
         Thread.currentThread().join(); // the liveness probe asks for the restart
