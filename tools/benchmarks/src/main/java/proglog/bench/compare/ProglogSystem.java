@@ -31,7 +31,7 @@ final class ProglogSystem implements ComparedSystem {
             new SystemInfo(
                     NAME,
                     "these sources",
-                    "`proglog serve`; mutual TLS; Kafka's heap of 1 GiB; the client's defaults",
+                    "`proglog serve`; mutual TLS; a heap of up to 1 GiB; the client's defaults",
                     true,
                     "the record, by 2 of 3 nodes at least");
 
