@@ -1,10 +1,12 @@
 """A member of a group of KIP-848 with librdkafka. OtherMember.java describes its arguments and lines."""
 
+import faulthandler
 import queue
 import random
 import sys
 import threading
 import time
+from collections.abc import Callable
 
 from confluent_kafka import Consumer, KafkaException, Message, Producer, TopicPartition, libversion
 
@@ -15,6 +17,24 @@ MOST_INPUTS = 500  # of a transaction
 
 def say(line: object) -> None:
     print(line, flush=True)
+
+
+def bounded(call: Callable[[], None]) -> None:
+    """Enforces the timeout that librdkafka ignores while it looks for a group's coordinator (its issue 5456)."""
+    outcome: queue.SimpleQueue[KafkaException | None] = queue.SimpleQueue()
+
+    def attempt() -> None:
+        try:
+            outcome.put(call())
+        except KafkaException as failure:
+            outcome.put(failure)
+
+    threading.Thread(target=attempt, daemon=True).start()
+    try:
+        if failure := outcome.get(timeout=CALL_SECONDS + 1):
+            raise failure
+    except queue.Empty:
+        raise KafkaException("librdkafka has ignored its timeout") from None
 
 
 class Member:
@@ -52,6 +72,7 @@ class Member:
     def run(self) -> None:
         told: list[int] = []
         while not self.over.is_set():
+            faulthandler.dump_traceback_later(4 * CALL_SECONDS)  # the history then shows where a member hangs
             if not self.topics.empty():
                 self.consumer.subscribe([self.topics.get()], on_revoke=self.give_up, on_lost=self.give_up)
             producer = self.ready_producer()
@@ -121,7 +142,7 @@ class Member:
                 producer.produce(self.results, one.value(), partition=0)
             if producer.flush(CALL_SECONDS) > 0:
                 raise KafkaException("a result is not acknowledged")
-            producer.send_offsets_to_transaction(offsets, group, CALL_SECONDS)
+            bounded(lambda: producer.send_offsets_to_transaction(offsets, group, CALL_SECONDS))
             if random.randrange(4) == 0:
                 producer.abort_transaction(CALL_SECONDS)
                 say("aborted")
