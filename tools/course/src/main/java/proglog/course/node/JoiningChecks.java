@@ -70,13 +70,15 @@ public abstract class JoiningChecks extends NodeChecks {
     private void requireVoters(List<ClusterNode> expected, String advice) {
         List<ClusterNode> found = cluster.voters();
         cluster.require(
+                found.stream()
+                        .filter(voter -> names(expected).contains(voter.name()))
+                        .allMatch(expected::contains),
+                "The voters should be %s, but are %s.".formatted(expected, found),
+                "A tag is the Raft address, a space, and the address for clients.");
+        cluster.require(
                 names(found).equals(names(expected)),
                 "The voters should be %s, but are %s.".formatted(names(expected), names(found)),
                 advice);
-        cluster.require(
-                found.equals(expected),
-                "The voters should be %s, but are %s.".formatted(expected, found),
-                "A tag is the Raft address, a space, and the address for clients.");
     }
 
     @Test
@@ -154,6 +156,19 @@ public abstract class JoiningChecks extends NodeChecks {
         requireVoters(List.of(A, C), "Skip a member whose tag does not consist of two words.");
     }
 
+    // Before the checks with several nodes, which busy virtual threads would starve.
+    @Test
+    void pausesBetweenItsRounds(@TempDir Path folder) throws IOException {
+        FakeRaft raft = leader(folder).raft();
+        long before = raft.questions();
+
+        cluster.require(
+                !Deadline.after(Duration.ofMillis(200))
+                        .poll(Duration.ofMillis(5), () -> raft.questions() > before + 1_000),
+                "The node calls admit without a pause, which keeps a core busy.",
+                RUN);
+    }
+
     @Test
     void nodesFindEachOtherAndEveryLeaderAdmitsThem(@TempDir Path folder) throws IOException {
         WatchedNode a = leader(folder);
@@ -203,18 +218,6 @@ public abstract class JoiningChecks extends NodeChecks {
         cluster.removeVoter("b");
 
         awaitVoters(all, advice);
-    }
-
-    @Test
-    void pausesBetweenItsRounds(@TempDir Path folder) throws IOException {
-        FakeRaft raft = leader(folder).raft();
-        long before = raft.questions();
-
-        cluster.require(
-                !Deadline.after(Duration.ofMillis(200))
-                        .poll(Duration.ofMillis(5), () -> raft.questions() > before + 1_000),
-                "The node calls admit without a pause, which keeps a core busy.",
-                RUN);
     }
 
     @Test
