@@ -90,10 +90,6 @@ final class WaitingClients {
         return true;
     }
 
-    boolean isReading() {
-        return !newReads.isEmpty() || !reads.isEmpty();
-    }
-
     /// The server has crashed: no client will know what became of the requests.
     void forget() {
         appends.clear();
