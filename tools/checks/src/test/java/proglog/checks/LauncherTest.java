@@ -381,6 +381,21 @@ final class LauncherTest {
     }
 
     @Test
+    void usesAJarThatTheLastPackagingHasLeftAlone() throws IOException, InterruptedException {
+        Path target = tree.resolve("ch10-deploy/target");
+        Path libraries = Files.createDirectories(target.resolve("lib"));
+        Path jar = Files.createFile(target.resolve("ch10-deploy-1.jar"));
+        Path compiled =
+                Files.createFile(
+                        Files.createDirectories(target.resolve("classes")).resolve("A.class"));
+        Files.setLastModifiedTime(compiled, FileTime.from(Instant.now().plusSeconds(60)));
+        assertThat(proglog(withJdk(), "status").printed()).doesNotContain(jar.toString());
+
+        Files.setLastModifiedTime(libraries, FileTime.from(Instant.now().plusSeconds(120)));
+        assertThat(proglog(withJdk(), "status").printed()).contains(jar.toString());
+    }
+
+    @Test
     void startsWithoutACacheThatCannotBeMade() throws IOException, InterruptedException {
         Path target = Files.createDirectories(tree.resolve("ch10-deploy/target"));
         Files.createFile(target.resolve("ch10-deploy-1.jar"));
