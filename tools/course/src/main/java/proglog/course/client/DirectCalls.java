@@ -41,6 +41,7 @@ record DirectCalls(ScriptedCluster cluster) {
     /// Appends a record for each of `ids` on one stream, as Proglog's producer does, and returns
     /// the offsets of the responses.
     List<Long> stream(String server, List<ProducerSequence> ids) {
+        ids.forEach(one -> cluster.repeats(one.producer(), one.sequence()));
         var channel = cluster.connect(ScriptedCluster.address(server));
         try {
             var offsets = new Offsets();
@@ -96,8 +97,8 @@ record DirectCalls(ScriptedCluster cluster) {
         String advice = "This server leads. Does its state machine read the command as written?";
         return cluster.withinRounds(
                         server,
-                        1,
-                        "An append is one command, and needs no barrier.",
+                        cluster.repeats(producer, sequence) ? 2 : 1,
+                        "An append needs no barrier. It is one command, and a retry at most two.",
                         () -> call(server, advice, stub -> stub.produce(request.build())))
                 .getOffset();
     }

@@ -12,10 +12,12 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -47,6 +49,7 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
     private final List<Bytes> commands = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
     private final Map<Integer, Runnable> afterCalls = new LinkedHashMap<>();
+    private final Set<List<Long>> sent = new HashSet<>(); // producers and sequences
     private long term = ListLog.FAR;
     private @Nullable RuntimeException thrown; // the first, by the reader's server
 
@@ -228,6 +231,11 @@ final class ScriptedCluster extends Steps implements AutoCloseable {
                 made(call).stream().allMatch(made -> Math.abs(made.timeoutMinutes() - 58) <= 2),
                 "A call had no deadline, or another one than config.timeout().",
                 "Call withDeadlineAfter(config.timeout()) for every call, also GetServers.");
+    }
+
+    /// Notes that a check sends this append, and returns whether it has done so before.
+    synchronized boolean repeats(long producer, long sequence) {
+        return producer != 0 && !sent.add(List.of(producer, sequence));
     }
 
     /// Fails if `call` makes the Raft of the server `name` turn to a majority more than `most`
