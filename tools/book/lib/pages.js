@@ -87,6 +87,7 @@ export const groups = [
     pages: [
       ...['docs', 'docs/development'].flatMap((folder) => files(folder, /\.md$/)).filter((file) => !placed.has(file)),
       'ch08-consensus/engines/jraft/README.md',
+      'ch08-consensus/engines/jraft/src/main/internals/README.md',
       'broker/README.md',
       'ch10-deploy/src/main/cli/README.md',
       '.github/CONTRIBUTING.md',
