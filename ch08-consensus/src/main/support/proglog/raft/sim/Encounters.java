@@ -44,7 +44,7 @@ final class Encounters {
         }
 
         boolean allowsLeader(String server) {
-            return this == FOLLOWS || this == LOST ? server.equals("b") : !hasWon();
+            return (this == FOLLOWS || this == LOST) ? server.equals("b") : !hasWon();
         }
     }
 
