@@ -16,7 +16,8 @@ FROM jars AS training
 # The training run starts a node, writes, reads and stops it, with the flags of later runs. It creates Java's ahead-of-time
 # cache of parsed and linked classes. Profiles and machine code are left out: they add 6 MB and do not speed up the start.
 WORKDIR /opt/proglog
-RUN ["java", "-XX:AOTMode=record", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining", "-XX:AOTConfiguration=/tmp/proglog.aotconf", "@/opt/proglog/jvm.options", "proglog.cli.Rehearsal", "node"]
+RUN ["java", "@/opt/proglog/jvm.options", "proglog.cli.Main", "certs", "--dir", "/tmp/certs"]
+RUN ["java", "-XX:AOTMode=record", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining", "-XX:AOTConfiguration=/tmp/proglog.aotconf", "@/opt/proglog/jvm.options", "proglog.cli.Rehearsal", "node", "/tmp/certs"]
 RUN ["java", "-XX:AOTMode=create", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching", "-XX:AOTConfiguration=/tmp/proglog.aotconf", "-XX:AOTCache=/opt/proglog/proglog.aot", "@/opt/proglog/jvm.options"]
 
 FROM jars

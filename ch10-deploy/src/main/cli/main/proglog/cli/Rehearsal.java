@@ -55,25 +55,32 @@ public final class Rehearsal {
     }
 
     /// Runs the training in a temporary directory on free ports; with the argument `node`, only
-    /// what a node needs. The ACL comes from the settings, or from the variable `PROGLOG_ACL`.
+    /// what a node needs. A second argument names a directory with certificates, which keeps the
+    /// classes that issue them out of the cache. The ACL comes from the settings, or from the
+    /// variable `PROGLOG_ACL`.
     public static void main(String... arguments) throws IOException {
         Path folder = Files.createTempDirectory("rehearsal");
         String nowhere = folder.resolve("cluster").toString();
-        boolean onlyNode = List.of(arguments).equals(List.of("node"));
+        boolean onlyNode = List.of(arguments).indexOf("node") == 0;
         String port = String.valueOf(FreePorts.row(PORTS.size()).getFirst());
         Rehearsal rehearsal =
                 new Rehearsal(
                         folder, Map.of(Configuration.CLUSTER_DIR, nowhere, "PROGLOG_PORT", port));
-        rehearsal.play(onlyNode);
+        rehearsal.play(
+                onlyNode, arguments.length > 1 ? Path.of(arguments[1]) : rehearsal.certificates());
         if (!onlyNode) { // its classes would add a tenth to the image
             rehearsal.playDev();
         }
         System.exit(0); // threads that still run need not end
     }
 
-    private void play(boolean onlyNode) throws IOException {
+    private Path certificates() {
         Path certificates = folder.resolve("certs");
         run("certs", "--dir", certificates.toString());
+        return certificates;
+    }
+
+    private void play(boolean onlyNode, Path certificates) throws IOException {
         try (Agent agent = Agent.start(config(certificates))) {
             Deadline.after(TIMEOUT)
                     .poll(POLL_PERIOD, () -> agent.log().consensus().leadership().isSelf());
