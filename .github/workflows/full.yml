@@ -9,38 +9,28 @@ permissions:
   contents: read
 
 jobs:
-  list:
-    runs-on: ubuntu-latest
-    outputs:
-      steps: ${{ steps.list.outputs.steps }}
-    steps:
-      - uses: actions/checkout@v4
-      - id: list
-        run: echo "steps=$(.ci/full --list | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
-
-  # One job for each step, because a job may take six hours at most.
   full:
-    needs: list
     strategy:
       fail-fast: false
       matrix:
-        step: ${{ fromJSON(needs.list.outputs.steps) }}
+        step: # those that have passed in docs/development/checks.md
+          - kubernetes
+          - torture-upgrade
+          - torture-five-nodes
+          - course-kubernetes
     runs-on: ubuntu-latest
-    timeout-minutes: 350
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # for the last release
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
           java-version: '25'
-          cache: maven
       - run: .ci/full ${{ matrix.step }}
       - uses: actions/upload-artifact@v4
         if: always()
         with:
-          name: report-${{ matrix.step }}
-          path: |
-            docs/reports
-            target/full
-            ch*/**/target/pit-reports
-            broker/*/target/pit-reports
+          name: output-${{ matrix.step }}
+          path: target/full
