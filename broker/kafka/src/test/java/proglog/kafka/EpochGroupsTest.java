@@ -69,15 +69,15 @@ final class EpochGroupsTest {
         return KafkaErrors.ofGroup(() -> work.accept(coordinator.with(led -> led))).error();
     }
 
-    private Errors commit(String member, int epoch, long partition) {
+    private Errors commit(String member, int epoch, Long... partitions) {
         return error(led ->
                 new CommitFence(led, GROUP, member, null, epoch)
-                        .requireMayCommit((short) 9, Set.of(partition)));
+                        .requireMayCommit((short) 9, Set.of(partitions)));
     }
 
-    private Errors commitInTransaction(String member, int epoch, long partition) {
+    private Errors commitInTransaction(String member, int epoch, Long... partitions) {
         return error(led ->
-                led.requireMayCommitInTransaction(GROUP, member, null, epoch, Set.of(partition)));
+                led.requireMayCommitInTransaction(GROUP, member, null, epoch, Set.of(partitions)));
     }
 
     private void storeClassic(Member... members) {
@@ -145,6 +145,9 @@ final class EpochGroupsTest {
 
         assertThat(commit("ann", 2, FIRST)).isEqualTo(Errors.NONE);
         assertThat(commit("ann", 3, SECOND)).isEqualTo(Errors.STALE_MEMBER_EPOCH);
+        assertThat(commit("ann", 3, FIRST, SECOND)).isEqualTo(Errors.STALE_MEMBER_EPOCH);
+        assertThat(commitInTransaction("ann", 3, FIRST, SECOND))
+                .isEqualTo(Errors.ILLEGAL_GENERATION);
         assertThat(commit("ann", 5, FIRST)).isEqualTo(Errors.STALE_MEMBER_EPOCH);
         assertThat(commit("bob", 3, SECOND)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         assertThat(commit("", -1, FIRST)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
