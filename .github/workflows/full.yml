@@ -17,6 +17,7 @@ jobs:
           - kubernetes
           - torture-upgrade
           - torture-five-nodes
+          - torture-recovery
           - course-kubernetes
     runs-on: ubuntu-latest
     timeout-minutes: 120
