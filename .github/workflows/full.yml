@@ -17,7 +17,10 @@ jobs:
           - kubernetes
           - torture-upgrade
           - torture-five-nodes
+          - torture-growth
+          - torture-engines
           - torture-recovery
+          - reproducible
           - course-kubernetes
     runs-on: ubuntu-latest
     timeout-minutes: 120
