@@ -15,11 +15,13 @@ jobs:
       matrix:
         step: # those that have passed in docs/development/checks.md
           - kubernetes
+          - kafka-oracle
           - torture-upgrade
           - torture-five-nodes
           - torture-growth
           - torture-engines
           - torture-recovery
+          - speed
           - reproducible
           - course-kubernetes
     runs-on: ubuntu-latest
