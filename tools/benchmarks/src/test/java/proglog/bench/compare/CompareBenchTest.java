@@ -36,7 +36,7 @@ class CompareBenchTest {
 
         assertThat(out.toString())
                 .contains("--only=NAME", "large-batches", "--systems=NAME", "nats-sync")
-                .contains("proglog bench compare --quick\n", "Exit code: 0; 1 when");
+                .contains("proglog bench compare --quick\n", "Exit code: 0; 1 when", "; 2 when");
     }
 
     @Test
