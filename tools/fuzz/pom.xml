@@ -103,6 +103,8 @@
         <configuration>
           <!-- Jazzer looks for inputs in one test class a process. -->
           <reuseForks>false</reuseForks>
+          <!-- A fuzzer uses one processor. -->
+          <forkCount>1C</forkCount>
           <environmentVariables>
             <JAZZER_FUZZ>1</JAZZER_FUZZ>
           </environmentVariables>
