@@ -105,7 +105,7 @@ final class KafkaFaultsTest {
     }
 
     @Test
-    void aStrictTopicAcknowledgesTheLargestBatchOnlyWithAllReplicas() throws Exception {
+    void aStrictTopicNeedsAllReplicasAndWithAcks1AMajority() throws Exception {
         try (TestAgents agents = TestAgents.in(folder)) {
             TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
             // The three nodes share one heap, and must not hold an election over 16 MiB.
@@ -140,6 +140,11 @@ final class KafkaFaultsTest {
                     assertThat(raw.produced()).isEqualTo("NOT_ENOUGH_REPLICAS");
                     raw.produce("orders", small, 1);
                     assertThat(raw.produced()).isEqualTo("1");
+
+                    MemoryRecords alone = RawKafka.batch(raw.newProducer(), 0, 1);
+                    agents.stop("c");
+                    raw.produce("orders", alone, 1);
+                    assertThat(raw.produced()).isIn("NOT_LEADER_OR_FOLLOWER", "REQUEST_TIMED_OUT");
                 }
             }
         }

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import proglog.grpc.LogReplacedException;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.MessageConsumer;
@@ -56,8 +58,9 @@ final class RewrittenHistoryTest {
         agents.close();
     }
 
-    @Test
-    void aRestoreAbortsAnOpenTransactionAndGivesItsIdANewProducerId() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"restore", "recover"})
+    void anOpenTransactionIsAbortedAndItsIdGetsANewProducerId(String command) throws Exception {
         Path backup = folder.resolve("backup");
         try (Proglog root = agents.connect("root");
                 Admin admin = kafka.admin("root");
@@ -79,8 +82,13 @@ final class RewrittenHistoryTest {
                             .description("app")
                             .get()
                             .producerId();
-            Backup.write(root.channel(), backup);
-            restore(backup, "first");
+            if (command.equals("restore")) {
+                Backup.write(root.channel(), backup);
+                restore(backup, "first");
+            } else {
+                agents.stop("a");
+                recover();
+            }
 
             try (var plain = kafka.producer("root")) {
                 send(plain, "plain", 1);
@@ -181,6 +189,12 @@ final class RewrittenHistoryTest {
         }
     }
 
+    private void recover() throws IOException {
+        new Restore(agents.config("a")).recover();
+        agents.settings("a").put(Setting.CLUSTER_ID, "proglog-2");
+        agents.start("a");
+    }
+
     private int leaderEpoch() throws Exception {
         try (RawKafka raw = kafka.raw("a", Optional.of("root"))) {
             var request = new MetadataRequest.Builder(List.of("orders"), false).build().data();
@@ -207,9 +221,7 @@ final class RewrittenHistoryTest {
                 agents.stop("a");
                 Files.move(files, folder.resolve("lost"));
                 Files.move(before, files);
-                new Restore(agents.config("a")).recover();
-                agents.settings("a").put(Setting.CLUSTER_ID, "proglog-2");
-                agents.start("a");
+                recover();
                 orders.append(List.of(Message.of("new"), Message.of("newer")));
 
                 assertThatThrownBy(billing::save).isInstanceOf(LogReplacedException.class);
