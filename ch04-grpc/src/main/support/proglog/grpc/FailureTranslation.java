@@ -108,7 +108,9 @@ final class FailureTranslation implements ServerInterceptor {
         private StatusRuntimeException translate(Throwable cause) {
             return switch (cause) {
                 case CommitLogException failure -> {
-                    if (Statuses.isPrivate(failure)) {
+                    // An interrupt means that the client has cancelled, or that the server stops.
+                    if (Statuses.isPrivate(failure)
+                            && !(failure.getCause() instanceof InterruptedException)) {
                         logger.error("{} failed: {}", method(), failure.getMessage());
                     }
                     yield late(Statuses.of(failure));
