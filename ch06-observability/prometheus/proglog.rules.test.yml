@@ -316,7 +316,9 @@ tests:
       - series: 'proglog_kafka_errors_total{job="proglog", instance="b", error_type="REQUEST_TIMED_OUT"}'
         values: '0+120x20'
       - series: 'proglog_kafka_errors_total{job="proglog", instance="b", error_type="TOPIC_AUTHORIZATION_FAILED"}'
-        values: '0+120x20'
+        values: '0+60x20'
+      - series: 'proglog_kafka_errors_total{job="proglog", instance="b", error_type="TRANSACTIONAL_ID_AUTHORIZATION_FAILED"}'
+        values: '0+60x20'
     alert_rule_test:
       - eval_time: 20m
         alertname: ProglogAppendsFail

@@ -1,5 +1,5 @@
 # Recording rules and alerts for the job `proglog`.
-# Series named proglog_log_ are of the default log, and proglog_logs_ of named logs and topics.
+# Series named proglog_log_ are of the default log, and proglog_logs_ of topics.
 # A counter with labels has no series before its first event. Its expression is empty then, and no alert fires.
 # The label namespace, where there is one, keeps the clusters of one Prometheus apart.
 groups:
@@ -451,7 +451,7 @@ groups:
         expr: |
           sum by (job, namespace, instance) (rate(rpc_server_call_duration_seconds_count{job="proglog", rpc_response_status_code=~"PERMISSION_DENIED|UNAUTHENTICATED"}[5m])) > 1
             or
-          sum by (job, namespace, instance) (rate(proglog_kafka_errors_total{job="proglog", error_type=~"(TOPIC|GROUP|CLUSTER)_AUTHORIZATION_FAILED"}[5m])) > 1
+          sum by (job, namespace, instance) (rate(proglog_kafka_errors_total{job="proglog", error_type=~".+_AUTHORIZATION_FAILED"}[5m])) > 1
 
       - alert: ProglogDenials
         expr: sum by (job, namespace) (instance:proglog_denials:rate5m)
