@@ -110,9 +110,9 @@ final class TortureOptions {
             names = "--logs",
             paramLabel = "<n>",
             description =
-                    "Also create, write, read and delete this number of named logs, run Kafka's"
-                        + " clients on a topic, and inject faults into logs and clients. With five"
-                        + " nodes, also move replicas. Default: 0.")
+                    "Also create, write, read and delete this number of topics, run Kafka's clients"
+                        + " on another, and inject faults into logs and clients. With five nodes,"
+                        + " also move replicas. Default: 0.")
     private int logs;
 
     @Option(
