@@ -158,6 +158,7 @@ class ReplicatedLogClusterTest {
         LogNode reader = cluster.follower();
         try (var read =
                 Background.start(() -> reader.log().read(0, Consistency.atLeast(1), soon()))) {
+            read.awaitBlocked();
             cluster.append(cluster.leader(), Bytes.utf8("a"), Bytes.utf8("b"));
 
             assertThat(read.result().value()).isEqualTo(Bytes.utf8("a"));

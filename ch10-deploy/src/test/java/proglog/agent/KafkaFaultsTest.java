@@ -28,6 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
+import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
@@ -146,6 +147,68 @@ final class KafkaFaultsTest {
                     raw.produce("orders", alone, 1);
                     assertThat(raw.produced()).isIn("NOT_LEADER_OR_FOLLOWER", "REQUEST_TIMED_OUT");
                 }
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aCommitNeedsOnlyAMajorityOfAStrictTopic() throws Exception {
+        try (TestAgents agents = TestAgents.in(folder)) {
+            TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
+            agents.startThree();
+            try (Proglog root = agents.connect("root");
+                    var producer = kafka.producer("root", "transactional.id", "app");
+                    var consumer = kafka.consumer("root", "isolation.level", "read_committed")) {
+                var settings = Map.of("min.insync.replicas", "3");
+                root.logs().create("orders", Retention.getDefaultInstance(), 1, settings);
+                producer.initTransactions();
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("orders", "committed")).get();
+
+                agents.stop("b");
+                producer.commitTransaction();
+
+                consumer.assign(List.of(FIRST));
+                assertThat(TestKafka.take(consumer, 1))
+                        .map(ConsumerRecord::value)
+                        .containsExactly("committed");
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aRecoveryOfTheGroupsAbortsAnOpenTransactionAndFencesItsProducer() throws Exception {
+        try (TestAgents agents = TestAgents.in(folder)) {
+            TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
+            agents.startThree();
+            try (Proglog root = agents.connect("root");
+                    var producer =
+                            kafka.producer(
+                                    "root",
+                                    "transactional.id",
+                                    "app",
+                                    "transaction.timeout.ms",
+                                    600_000);
+                    var plain = kafka.producer("root");
+                    var consumer = kafka.consumer("root", "isolation.level", "read_committed")) {
+                root.logs().create("orders");
+                producer.initTransactions();
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("orders", "undecided")).get();
+                var groups = TestLogs.awaitWhole(root, "kafka:groups", 3);
+                TestLogs.loseReplicas(agents, root, groups, List.of("a", "b"));
+
+                root.logs().recover("kafka:groups");
+
+                plain.send(new ProducerRecord<>("orders", "plain")).get();
+                consumer.assign(List.of(FIRST));
+                assertThat(TestKafka.take(consumer, 1))
+                        .map(ConsumerRecord::value)
+                        .containsExactly("plain");
+                assertThatThrownBy(producer::commitTransaction)
+                        .isInstanceOf(ProducerFencedException.class);
             }
         }
     }

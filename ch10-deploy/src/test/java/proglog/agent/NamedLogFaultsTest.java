@@ -28,7 +28,6 @@ import proglog.loadbalance.Message;
 import proglog.loadbalance.MessageConsumer;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
-import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
 import proglog.observability.Telemetry;
 import proglog.security.MutualTls;
@@ -335,24 +334,7 @@ final class NamedLogFaultsTest {
             client.logs().create("orders").append(Message.of("kept"));
             LogInfo log = TestLogs.awaitWhole(client, "orders", 3);
             assertThatIllegalStateException().isThrownBy(() -> client.logs().recover("orders"));
-            for (String node : List.of("a", "b")) {
-                agents.stop(node);
-            }
-            for (String node : List.of("a", "b")) {
-                Files.move(TestLogs.directory(agents, node, log), folder.resolve("lost-" + node));
-                agents.launch(node);
-            }
-            TestLogs.await(
-                    client,
-                    "orders",
-                    now ->
-                            now.getLeader().isEmpty()
-                                    && now.getCopiesList().stream()
-                                                    .filter(copy ->
-                                                            copy.getRole()
-                                                                    == CopyInfo.Role.ROLE_JOINING)
-                                                    .count()
-                                            == 2);
+            TestLogs.loseReplicas(agents, client, log, List.of("a", "b"));
 
             client.logs().recover("orders");
 

@@ -184,6 +184,20 @@ final class NamedLogsTest {
     }
 
     @Test
+    void aClientReadsWhatAnotherClientHasJustAppended() throws IOException {
+        NamedLog written = root.logs().create("theirs");
+        try (Proglog other = agents.connect("root")) {
+            NamedLog read = other.log("theirs");
+            for (long end = 0; end < 40; end += 2) {
+                written.append(Message.of("read"));
+                assertThat(read.read(end).message()).isEqualTo(Message.of("read"));
+                written.append(Message.of("counted"));
+                assertThat(read.offsets().next()).isEqualTo(end + 2);
+            }
+        }
+    }
+
+    @Test
     void refusesLogsThatItCannotHave() {
         IntStream.range(0, MAX_COPIES).forEach(i -> root.logs().create("log-" + i));
 

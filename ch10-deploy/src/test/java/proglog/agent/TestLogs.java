@@ -1,6 +1,7 @@
 package proglog.agent;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,6 +24,27 @@ final class TestLogs {
                 .data()
                 .resolve("logs")
                 .resolve(HexFormat.of().toHexDigits(log.getId()));
+    }
+
+    /// Restarts `nodes` without their replicas of `log`, and waits until it has no leader.
+    static void loseReplicas(TestAgents agents, Proglog client, LogInfo log, List<String> nodes)
+            throws IOException {
+        nodes.forEach(agents::stop);
+        for (String node : nodes) {
+            Path lost = agents.config(node).data().resolveSibling("lost-" + node);
+            Files.move(directory(agents, node, log), lost);
+            agents.launch(node);
+        }
+        await(
+                client,
+                log.getName(),
+                now -> now.getLeader().isEmpty() && joining(now) == nodes.size());
+    }
+
+    private static long joining(LogInfo log) {
+        return log.getCopiesList().stream()
+                .filter(copy -> copy.getRole() == CopyInfo.Role.ROLE_JOINING)
+                .count();
     }
 
     static List<String> values(NamedLog log) {
