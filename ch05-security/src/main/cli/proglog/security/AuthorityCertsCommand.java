@@ -8,13 +8,11 @@ import picocli.CommandLine.Mixin;
 /// `proglog certs authority`: makes a CA alone.
 @Command(
         name = "authority",
-        mixinStandardHelpOptions = true,
         description = {
             "Creates only a certificate authority (CA). Keep its directory on a machine that"
                     + " runs no node: anyone who has ca-key.pem can issue a certificate for any"
                     + " name. Nodes and clients need only ca.pem."
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./proglog certs authority --dir ~/proglog-certs")
 final class AuthorityCertsCommand extends CertsSubcommand {
 

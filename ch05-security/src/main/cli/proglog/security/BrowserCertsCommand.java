@@ -19,14 +19,12 @@ import proglog.Bytes;
 /// `proglog certs browser`: makes the file by which a browser shows a client's certificate.
 @Command(
         name = "browser",
-        mixinStandardHelpOptions = true,
         description = {
             "Puts a client's certificate and key into a file that browsers import (PKCS#12), and"
                     + " prints the password that the browser asks for. With that file, a browser"
                     + " can use the nodes' consoles from another machine. Delete the file"
                     + " afterwards."
         },
-        footerHeading = "%nExamples:%n",
         footer = "  ./proglog certs browser root")
 final class BrowserCertsCommand extends CertsSubcommand {
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Spec;
 
 /// Base class of the commands below `proglog certs`, which work on the same directory. A failure is
 /// one line and exit code 1.
+@Command(mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n")
 abstract class CertsSubcommand implements Callable<Integer> {
 
     static final int FAILED = 1;

@@ -11,12 +11,10 @@ import proglog.security.CertificateAuthority.Request;
 /// `proglog certs client`: signs the certificate of a further client.
 @Command(
         name = "client",
-        mixinStandardHelpOptions = true,
         description = {
             "Creates a client's certificate and key. The nodes' ACL defines what a client of"
                     + " this name may do. The client needs both files and ca.pem."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./proglog certs client billing",
             "  ./proglog consume --certs certs --as billing"

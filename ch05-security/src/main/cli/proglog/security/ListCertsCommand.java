@@ -15,7 +15,6 @@ import proglog.StandardOutput;
 /// `proglog certs list`: shows what there is, and warns about what ends soon.
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description = {
             "Lists the certificates in the directory, each with its purpose, expiry date and"
                     + " remaining days. The command needs no key, so it also works on a node. It"
@@ -28,7 +27,6 @@ import proglog.StandardOutput;
             "1:a certificate expires soon, has expired or cannot be read, or there is none",
             "2:wrong usage"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./proglog certs list",
             "  ./proglog certs list --dir /etc/proglog/certs >/dev/null   (in cron: mails a"

@@ -13,13 +13,11 @@ import proglog.security.CertificateAuthority.Request;
 /// `proglog certs node`: signs the certificates of a further node.
 @Command(
         name = "node",
-        mixinStandardHelpOptions = true,
         description = {
             "Creates a directory with everything that a node needs: its certificates for clients"
                     + " and for other nodes, their keys, and the CA certificate. Copy the"
                     + " directory to the node, under the name certs."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./proglog certs node a --host 10.0.0.7",
             "  ./proglog certs node b --host b.example.com --host 10.0.0.8"

@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
 /// itself fits those that are still the old ones.
 @Command(
         name = "renew",
-        mixinStandardHelpOptions = true,
         description = {
             "Replaces the certificates in the directory with new ones for the same keys, names"
                     + " and purposes. Without a name, renews all certificates, including the"
@@ -32,7 +31,6 @@ import picocli.CommandLine.Parameters;
             "1:there is no certificate to renew, or a file cannot be written",
             "2:wrong usage"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./proglog certs renew",
             "  ./proglog certs renew a billing",

@@ -17,22 +17,18 @@ import proglog.agent.Version;
 /// `proglog serve`: runs a node until the process is stopped.
 @Command(
         name = "serve",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Runs a node. Every option can also be set in the environment (PROGLOG_RPC_PORT for"
                 + " --rpc-port) and in a file (rpc-port: 8400). Options override the environment,"
                 + " which overrides the file. `proglog config` prints the result and where each"
                 + " value comes from."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "1:cannot start: data in use, corrupt or another node's, directory not writable,"
                     + " disk full, port in use, certificate missing or invalid; or stopped after"
                     + " a disk error or lost data: restart the node",
             "2:unknown setting or invalid value"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  proglog serve --node-name a --data-dir a --bootstrap",
             "  proglog serve --config-file b.yaml",

@@ -24,7 +24,6 @@ import proglog.grpc.WaitNotice;
 /// `proglog backup`: saves the contents of a running cluster to a file, or checks such a file.
 @Command(
         name = "backup",
-        mixinStandardHelpOptions = true,
         description = {
             "Writes all acknowledged records and the rest of the cluster's"
                     + " state, such as known producers and saved positions, to one file"

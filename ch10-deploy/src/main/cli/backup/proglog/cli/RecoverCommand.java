@@ -15,8 +15,6 @@ import proglog.agent.Setting;
 /// cluster.
 @Command(
         name = "recover",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Recovers a cluster that has permanently lost its majority. One"
                     + " remaining node, which must be stopped, becomes the only voter of"
@@ -27,13 +25,11 @@ import proglog.agent.Setting;
                     + " node with the highest term; among equal terms, choose the highest"
                     + " index."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "1:nothing was changed: --yes is missing, or the data is missing,"
                     + " in use or from another node",
             "2:unknown setting or invalid value"
         },
-        footerHeading = "%nExamples:%n",
         footer = {"  proglog recover --data a --as a --yes"})
 public final class RecoverCommand extends SettingsCommand {
 

@@ -13,21 +13,17 @@ import proglog.grpc.Terminal;
 /// `proglog restore`: creates the first node of a new cluster from a backup.
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Creates the first node of a new cluster from a backup, with the same records, offsets"
                 + " and times. Takes the same settings as `proglog serve`; the data directory must"
                 + " be empty. Then start the node with `proglog serve`, and let empty nodes join"
                 + " it."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "1:the file is missing, corrupt or not a backup, the data directory"
                     + " is not empty, or the disk is full",
             "2:unknown setting or invalid value"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  proglog restore --from monday.backup --config-file a.yaml",
             "  zstd -dc monday.backup.zst | proglog restore --from - --config-file a.yaml",

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -18,6 +19,7 @@ import proglog.loadbalance.Logs;
 import proglog.logs.v1.ListLogsResponse;
 
 /// Base class of the commands that only a cluster serves.
+@Command(mixinStandardHelpOptions = true)
 abstract class ClientCommand implements Callable<Integer> {
 
     private static final Duration CONFIRMATION = Duration.ofSeconds(30);

@@ -24,7 +24,6 @@ import proglog.logs.v1.LogInfo;
 /// `proglog log move`: moves replicas of partitions off a node, a few at a time.
 @Command(
         name = "move",
-        mixinStandardHelpOptions = true,
         description =
                 "Moves replicas off a node, which may be permanently down. A new"
                         + " replica catches up before the old replica is deleted, and the partition"

@@ -32,7 +32,6 @@ import tools.jackson.databind.node.ObjectNode;
 /// `proglog rebalance`: shows the plan of a rebalance, and asks the cluster for step after step.
 @Command(
         name = "rebalance",
-        mixinStandardHelpOptions = true,
         description =
                 "Shows a plan that spreads the replicas and leaders of all partitions evenly over"
                         + " the nodes, and each partition over the zones. --yes carries it out. A"

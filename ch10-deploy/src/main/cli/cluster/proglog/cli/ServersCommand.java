@@ -20,7 +20,6 @@ import proglog.v1.Server;
 /// `proglog servers`: lists the servers of a cluster and its leader.
 @Command(
         name = "servers",
-        mixinStandardHelpOptions = true,
         description =
                 "Lists the servers of a cluster, as known to one of them. Standard error shows the"
                         + " cluster's format, which is the newest that all its nodes read, and the"

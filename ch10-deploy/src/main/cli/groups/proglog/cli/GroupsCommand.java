@@ -23,7 +23,6 @@ import proglog.logs.v1.ListLogsResponse;
 @Command(
         name = "groups",
         aliases = "group",
-        mixinStandardHelpOptions = true,
         description =
                 "Lists the Kafka consumer groups, or describes one: its state, its members, and its"
                     + " committed offset and lag in each partition. --topic and --log limit the"

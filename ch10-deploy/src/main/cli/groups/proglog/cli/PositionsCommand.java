@@ -23,7 +23,6 @@ import proglog.loadbalance.FanOut;
 /// `proglog positions`: lists how far each consumer has read, and resets or deletes one.
 @Command(
         name = "positions",
-        mixinStandardHelpOptions = true,
         description = {
             "Lists the consumers that have saved a position. The position is the offset at which a"
                 + " consumer continues, and the lag is its distance to the end of the log. In a"

@@ -10,7 +10,6 @@ import picocli.CommandLine.Option;
 /// `proglog down`: stops the local cluster.
 @Command(
         name = "down",
-        mixinStandardHelpOptions = true,
         description = {
             "Stops all nodes of the local cluster after they have completed the"
                     + " requests in flight. Their data is kept for the next start."

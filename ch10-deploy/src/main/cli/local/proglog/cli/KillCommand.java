@@ -9,7 +9,6 @@ import picocli.CommandLine.Parameters;
 /// `proglog kill`: kills a node, as a power cut would.
 @Command(
         name = "kill",
-        mixinStandardHelpOptions = true,
         description = "Kills a node of the local cluster, as kill -9 does.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

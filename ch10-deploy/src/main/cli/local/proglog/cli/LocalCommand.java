@@ -5,10 +5,12 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /// Base class of the commands for the local cluster.
+@Command(mixinStandardHelpOptions = true)
 abstract class LocalCommand implements Callable<Integer> {
 
     private final CommandContext context;

@@ -17,7 +17,6 @@ import proglog.StandardOutput;
 /// `proglog logs`: prints the log output of a node.
 @Command(
         name = "logs",
-        mixinStandardHelpOptions = true,
         description = "Prints the server log of a node of the local cluster.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

@@ -10,7 +10,6 @@ import picocli.CommandLine.Parameters;
 /// `proglog start`: restarts a node that was killed.
 @Command(
         name = "start",
-        mixinStandardHelpOptions = true,
         description = "Restarts a node of the local cluster with its data.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

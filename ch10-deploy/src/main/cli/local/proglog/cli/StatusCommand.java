@@ -15,7 +15,6 @@ import proglog.grpc.WaitNotice;
 /// `proglog status`: prints the state of the local cluster.
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints the role and progress of each node of the local cluster in the default log. The"
                 + " lag is the number of Raft entries that a node is behind, as reported by the"

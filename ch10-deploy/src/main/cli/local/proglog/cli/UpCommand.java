@@ -27,7 +27,6 @@ import proglog.security.CertsCommand;
 /// `proglog up`: starts a cluster on this machine.
 @Command(
         name = "up",
-        mixinStandardHelpOptions = true,
         description = {
             "Starts a cluster on this machine: one process for each node, with"
                     + " mutual TLS, an ACL, a console and a port for Kafka's clients."

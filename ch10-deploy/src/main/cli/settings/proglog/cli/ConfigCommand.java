@@ -14,16 +14,12 @@ import proglog.agent.Setting;
 /// `proglog config`: prints the effective settings and their origins.
 @Command(
         name = "config",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Prints every setting as `proglog serve` would use it, with its origin: an option, the"
                 + " environment, a line of the file, or the default. The output is a valid file for"
                 + " --config-file. Starts no node."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"1:the output cannot be written", "2:unknown setting or invalid value"},
-        footerHeading = "%nExamples:%n",
         footer = {"  proglog config", "  proglog config --config-file b.yaml | grep -v default"})
 public final class ConfigCommand extends SettingsCommand {
 

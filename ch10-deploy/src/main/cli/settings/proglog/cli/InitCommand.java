@@ -17,8 +17,6 @@ import proglog.agent.Setting;
 /// `proglog init`: writes the settings file of a node.
 @Command(
         name = "init",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Writes a commented settings file and an ACL for a node on this"
                     + " machine, so that `proglog serve` needs no options. Every setting"
@@ -26,12 +24,10 @@ import proglog.agent.Setting;
                     + " machine that runs one node. The addresses in --start-join-addrs"
                     + " need no port. Existing files are not overwritten."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "1:the settings file exists, or cannot be written",
             "2:unknown setting or invalid value"
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  proglog init --node-name a --advertise-addr 10.0.0.1 --start-join-addrs"
                     + " 10.0.0.2,10.0.0.3 --bootstrap",

@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -20,6 +21,11 @@ import proglog.agent.StartFailure;
 
 /// Base class of the commands that take all settings of a node as options. An invalid setting ends
 /// a command with exit code 2, any other failure with 1; the message is one line.
+@Command(
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        exitCodeListHeading = "%nExit codes:%n",
+        footerHeading = "%nExamples:%n")
 abstract class SettingsCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -93,7 +93,6 @@ final class PartitionCommands {
     @Command(
             name = "create",
             hidden = true,
-            mixinStandardHelpOptions = true,
             description = "./proglog topic create replaces this command.")
     private static final class Create extends OfOneLog {
 
@@ -139,7 +138,6 @@ final class PartitionCommands {
 
     @Command(
             name = "list",
-            mixinStandardHelpOptions = true,
             description = "Lists the partitions on which the client has any permission.",
             footerHeading = EXAMPLES,
             footer = "  ./proglog log list")
@@ -170,7 +168,6 @@ final class PartitionCommands {
 
     @Command(
             name = "describe",
-            mixinStandardHelpOptions = true,
             description = "Prints the offsets, the settings and the replicas of a partition.",
             footerHeading = EXAMPLES,
             footer = "  ./proglog log describe orders")
@@ -198,7 +195,6 @@ final class PartitionCommands {
     @Command(
             name = "configure",
             hidden = true,
-            mixinStandardHelpOptions = true,
             description = "./proglog topic configure replaces this command.")
     private static final class Configure extends OfOneLog {
 
@@ -219,7 +215,6 @@ final class PartitionCommands {
     @Command(
             name = "delete",
             hidden = true,
-            mixinStandardHelpOptions = true,
             description = "./proglog topic delete replaces this command.")
     private static final class Delete extends OfOneLog {
 
@@ -273,7 +268,6 @@ final class PartitionCommands {
 
     @Command(
             name = "recover",
-            mixinStandardHelpOptions = true,
             description =
                     "Recovers a partition that has permanently lost all replicas but one (an"
                             + " unclean leader election). The last replica becomes the leader,"

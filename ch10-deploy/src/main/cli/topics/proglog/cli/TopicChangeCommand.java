@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import proglog.CommitLogException;
 import proglog.OutcomeUnknownException;
@@ -21,6 +22,7 @@ import proglog.logs.v1.LogInfo;
 
 /// Base class of the commands that change topics. A command first checks all that it can, and then
 /// makes its changes, each of which is atomic.
+@Command(footerHeading = "%nExamples:%n")
 abstract class TopicChangeCommand extends ClientCommand {
 
     /// The change of a topic, or of one partition.

@@ -28,7 +28,7 @@ import proglog.v1.Server;
                 "Manages topics with all their partitions. For one partition or its replicas, see"
                         + " ./proglog log.",
         synopsisSubcommandLabel = "<command>",
-        footerHeading = TopicCommands.EXAMPLES,
+        footerHeading = "%nExamples:%n",
         footer = {
             "  ./proglog topic create orders --partitions 3",
             "  ./proglog topic describe orders",
@@ -36,7 +36,6 @@ import proglog.v1.Server;
         })
 final class TopicCommands {
 
-    static final String EXAMPLES = "%nExamples:%n";
     static final String GROUPS = "kafka:groups";
 
     // A creation gives up if its topic makes no progress, so it must not queue behind many others.
@@ -74,9 +73,7 @@ final class TopicCommands {
 
     @Command(
             name = "create",
-            mixinStandardHelpOptions = true,
             description = "Creates topics, and returns when each partition accepts appends.",
-            footerHeading = EXAMPLES,
             footer = {
                 "  ./proglog topic create orders payments --partitions 3",
                 "  ./proglog topic create prices -c cleanup.policy=compact",
@@ -187,9 +184,7 @@ final class TopicCommands {
     @Command(
             name = "configure",
             aliases = "alter-config",
-            mixinStandardHelpOptions = true,
             description = "Changes the settings of topics, without interrupting appends.",
-            footerHeading = EXAMPLES,
             footer = {
                 "  ./proglog topic configure clicks --set retention.ms=86400000",
                 "  ./proglog topic configure clicks --retain-bytes 10GiB",
@@ -232,11 +227,9 @@ final class TopicCommands {
     @Command(
             name = "grow",
             aliases = "add-partitions",
-            mixinStandardHelpOptions = true,
             description =
                     "Adds partitions to topics. No record moves, but many keys map to another"
                             + " partition afterwards. Partitions cannot be removed.",
-            footerHeading = EXAMPLES,
             footer = {
                 "  ./proglog topic grow orders --partitions 6",
                 "  ./proglog topic grow orders payments --num 2"
@@ -306,11 +299,9 @@ final class TopicCommands {
 
     @Command(
             name = "delete",
-            mixinStandardHelpOptions = true,
             description =
                     "Deletes topics with their records and committed offsets. A topic that has"
                             + " records needs --yes.",
-            footerHeading = EXAMPLES,
             footer = {
                 "  ./proglog topic delete clicks --yes",
                 "  ./proglog topic delete --regex 'test-.*' --if-exists --yes"

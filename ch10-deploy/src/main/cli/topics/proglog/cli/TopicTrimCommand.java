@@ -28,11 +28,9 @@ import proglog.loadbalance.Proglog;
 @Command(
         name = "trim",
         aliases = "trim-prefix",
-        mixinStandardHelpOptions = true,
         description =
                 "Permanently deletes the oldest records of topics. The other records keep their"
                         + " offsets. Without --yes, it shows what it would delete.",
-        footerHeading = TopicCommands.EXAMPLES,
         footer = {
             "  ./proglog topic trim clicks --offset end --yes",
             "  ./proglog topic trim clicks --offset @2026-11-20 --yes",

@@ -14,6 +14,7 @@ import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 
 /// Base class of `proglog topic list` and `describe`. They need no leader and no majority.
+@Command(footerHeading = "%nExamples:%n")
 abstract class TopicViewCommand extends ClientCommand {
 
     enum Format {
@@ -103,9 +104,7 @@ abstract class TopicViewCommand extends ClientCommand {
     @Command(
             name = "list",
             aliases = "ls",
-            mixinStandardHelpOptions = true,
             description = "Lists the topics on which the client has any permission.",
-            footerHeading = TopicCommands.EXAMPLES,
             footer = {"  ./proglog topic list", "  ./proglog topic list --output json"})
     static final class ListAll extends TopicViewCommand {
 
@@ -132,11 +131,9 @@ abstract class TopicViewCommand extends ClientCommand {
     @Command(
             name = "describe",
             aliases = "info",
-            mixinStandardHelpOptions = true,
             description =
                     "Prints the settings of topics, and the leader, replicas, offsets and size of"
                             + " each partition. Without a name, it describes all topics.",
-            footerHeading = TopicCommands.EXAMPLES,
             footer = {
                 "  ./proglog topic describe orders",
                 "  ./proglog topic describe --under-replicated-partitions"

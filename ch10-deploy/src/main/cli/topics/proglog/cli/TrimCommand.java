@@ -12,11 +12,7 @@ import proglog.loadbalance.Logs;
 import proglog.logs.v1.ListLogsResponse;
 
 /// `proglog log trim`: what Kafka's DeleteRecords does.
-@Command(
-        name = "trim",
-        hidden = true,
-        mixinStandardHelpOptions = true,
-        description = "./proglog topic trim replaces this command.")
+@Command(name = "trim", hidden = true, description = "./proglog topic trim replaces this command.")
 final class TrimCommand extends ClientCommand {
 
     @Parameters(paramLabel = "<name>", description = "The name of the log.")

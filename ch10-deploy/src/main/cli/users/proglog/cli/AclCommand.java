@@ -55,7 +55,6 @@ final class AclCommand {
 
     @Command(
             name = "check",
-            mixinStandardHelpOptions = true,
             description =
                     "Says whether a principal may do something, and by which rule. The exit code is"
                             + " 7 if it may not.")
@@ -107,7 +106,6 @@ final class AclCommand {
 
     @Command(
             name = "list",
-            mixinStandardHelpOptions = true,
             description = "Prints the stored rules, and those of one node's policy file.")
     private static final class ListAll extends AclSubcommand {
 

@@ -80,10 +80,7 @@ final class RuleCommands {
         }
     }
 
-    @Command(
-            name = "add",
-            mixinStandardHelpOptions = true,
-            description = "Allows or denies a principal some actions on an object.")
+    @Command(name = "add", description = "Allows or denies a principal some actions on an object.")
     static final class Add extends OfRules {
 
         @Parameters(index = "1", paramLabel = "<object>", description = OBJECT)
@@ -109,7 +106,6 @@ final class RuleCommands {
     @Command(
             name = "remove",
             aliases = "delete",
-            mixinStandardHelpOptions = true,
             description = "Removes stored rules, which also affects open connections.")
     static final class Remove extends OfRules {
 
@@ -150,7 +146,6 @@ final class RuleCommands {
 
     @Command(
             name = "import",
-            mixinStandardHelpOptions = true,
             description = "Adds the bindings that kafka-acls --list has printed, all or none.")
     static final class Import extends AclSubcommand {
 

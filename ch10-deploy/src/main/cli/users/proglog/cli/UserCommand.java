@@ -59,7 +59,7 @@ final class UserCommand {
                 .addSubcommand(new ListAll(context));
     }
 
-    @Command(name = "add", mixinStandardHelpOptions = true, description = "Adds a user." + PASSWORD)
+    @Command(name = "add", description = "Adds a user." + PASSWORD)
     private static final class Add extends OneUserCommand {
 
         Add(CommandContext context) {
@@ -131,7 +131,6 @@ final class UserCommand {
 
     @Command(
             name = "passwd",
-            mixinStandardHelpOptions = true,
             description =
                     "Changes a password, which ends the connections that have logged in with"
                             + " another."
@@ -192,7 +191,6 @@ final class UserCommand {
 
     @Command(
             name = "retire",
-            mixinStandardHelpOptions = true,
             description =
                     "Stops accepting the password that passwd --keep-old has kept, and ends its"
                             + " connections.")
@@ -220,10 +218,7 @@ final class UserCommand {
         }
     }
 
-    @Command(
-            name = "delete",
-            mixinStandardHelpOptions = true,
-            description = "Deletes a user, which ends the user's connections.")
+    @Command(name = "delete", description = "Deletes a user, which ends the user's connections.")
     private static final class Delete extends OneUserCommand {
 
         Delete(CommandContext context) {
@@ -264,7 +259,6 @@ final class UserCommand {
 
     @Command(
             name = "list",
-            mixinStandardHelpOptions = true,
             description =
                     "Prints the names of the users, one on each line. Standard error names those"
                             + " that have more than one password, or not both SCRAM mechanisms.")
