@@ -44,11 +44,7 @@ final class LineReader {
     private boolean isOver; // the stream has ended
 
     /// @param feed ends a line; has at least one byte
-    LineReader(InputStream in, Bytes feed) {
-        this(in, feed, LONGEST);
-    }
-
-    /// The same with another limit than [#LONGEST].
+    /// @param longest the limit of a line, usually [#LONGEST]
     LineReader(InputStream in, Bytes feed, int longest) {
         this.longest = longest;
         this.in = in;

@@ -71,7 +71,8 @@ final class LineReaderTest {
         LineReader lines =
                 new LineReader(
                         new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)),
-                        LINE_FEED);
+                        LINE_FEED,
+                        LineReader.LONGEST);
 
         assertThat(lines.next()).extracting(Bytes::length).containsExactly(LineReader.LONGEST);
         assertThat(lines.next()).hasSizeBetween(1, 18);
@@ -87,7 +88,7 @@ final class LineReaderTest {
                                         .map(text -> text.getBytes(StandardCharsets.UTF_8))
                                         .map(ByteArrayInputStream::new)
                                         .toList()));
-        LineReader lines = new LineReader(in, LINE_FEED);
+        LineReader lines = new LineReader(in, LINE_FEED, LineReader.LONGEST);
 
         assertThat(lines.next()).extracting(Bytes::toUtf8).containsExactly("one", "two");
         assertThat(lines.next()).extracting(Bytes::toUtf8).containsExactly("three");
@@ -105,7 +106,9 @@ final class LineReaderTest {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         List<String> found = new ArrayList<>();
         // A byte at a time: the delimiter arrives in parts.
-        LineReader reader = new LineReader(new Dribbling(bytes, () -> 1), Bytes.utf8(delimiter));
+        LineReader reader =
+                new LineReader(
+                        new Dribbling(bytes, () -> 1), Bytes.utf8(delimiter), LineReader.LONGEST);
         for (List<Bytes> next = reader.next(); !next.isEmpty(); next = reader.next()) {
             next.forEach(line -> found.add(line.toUtf8()));
         }
@@ -120,7 +123,8 @@ final class LineReaderTest {
         LineReader lines =
                 new LineReader(
                         new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)),
-                        LINE_FEED);
+                        LINE_FEED,
+                        LineReader.LONGEST);
 
         assertThat(lines.next()).containsExactly(Bytes.utf8("a"));
         assertThat(lines.next()).containsExactly(Bytes.utf8(longer));
@@ -131,7 +135,7 @@ final class LineReaderTest {
     }
 
     private static List<Bytes> read(InputStream in) throws IOException {
-        LineReader lines = new LineReader(in, LINE_FEED);
+        LineReader lines = new LineReader(in, LINE_FEED, LineReader.LONGEST);
         List<Bytes> found = new ArrayList<>();
         for (List<Bytes> next = lines.next(); !next.isEmpty(); next = lines.next()) {
             found.addAll(next);

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -83,10 +82,6 @@ public final class Main extends ServerCommand {
     /// Serves until the process is told to stop, then leaves the cluster and closes the log.
     public static void main(String... arguments) {
         run(new Main(), arguments);
-    }
-
-    static CommandLine commandLine() {
-        return new CommandLine(new Main());
     }
 
     @Override

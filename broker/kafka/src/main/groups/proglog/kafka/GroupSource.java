@@ -20,14 +20,6 @@ record GroupSource(
         Runnable refresh,
         Optional<Transactions> transactions) {
 
-    /// Of a node without transactions.
-    GroupSource(
-            Supplier<Optional<GroupStore>> led,
-            Supplier<CatalogueState> catalogue,
-            Runnable refresh) {
-        this(led, catalogue, refresh, Optional.empty());
-    }
-
     static GroupSource of(Topics topics) {
         return new GroupSource(
                 topics::ledGroups,

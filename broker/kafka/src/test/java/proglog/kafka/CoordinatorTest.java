@@ -44,7 +44,8 @@ final class CoordinatorTest {
                     new GroupSource(
                             () -> Optional.of(log.store()),
                             catalogue::build,
-                            () -> onRefresh.run()));
+                            () -> onRefresh.run(),
+                            Optional.empty()));
 
     CoordinatorTest() {
         var generation =

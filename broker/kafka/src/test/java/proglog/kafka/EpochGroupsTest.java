@@ -38,7 +38,11 @@ final class EpochGroupsTest {
     private final CatalogueState.Builder catalogue = CatalogueState.newBuilder();
     private final Coordinator coordinator =
             new Coordinator(
-                    new GroupSource(() -> Optional.of(log.store()), catalogue::build, () -> {}));
+                    new GroupSource(
+                            () -> Optional.of(log.store()),
+                            catalogue::build,
+                            () -> {},
+                            Optional.empty()));
 
     EpochGroupsTest() {
         ORDERS.forEach(partition -> catalogue.putLogs(partition.getName(), partition));

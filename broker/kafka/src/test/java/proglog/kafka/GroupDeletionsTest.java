@@ -36,7 +36,8 @@ final class GroupDeletionsTest {
                     new GroupSource(
                             () -> Optional.of(log.store()),
                             CatalogueState::getDefaultInstance,
-                            () -> {}));
+                            () -> {},
+                            Optional.empty()));
     private final String protocol;
 
     GroupDeletionsTest(String protocol) {

@@ -47,7 +47,11 @@ final class MigrationTest {
     private final CatalogueState.Builder catalogue = CatalogueState.newBuilder();
     private final Coordinator coordinator =
             new Coordinator(
-                    new GroupSource(() -> Optional.of(log.store()), catalogue::build, () -> {}));
+                    new GroupSource(
+                            () -> Optional.of(log.store()),
+                            catalogue::build,
+                            () -> {},
+                            Optional.empty()));
 
     MigrationTest() {
         ORDERS.forEach(partition -> catalogue.putLogs(partition.getName(), partition));

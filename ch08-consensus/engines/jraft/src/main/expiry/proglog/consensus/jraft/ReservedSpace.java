@@ -29,10 +29,6 @@ final class ReservedSpace {
     private final boolean grows;
     private final ReentrantLock resizing = new ReentrantLock();
 
-    ReservedSpace(Path directory, RaftLog log) {
-        this(directory, log, false);
-    }
-
     /// @param grows whether it takes no more room than the log, which is one of very many
     ReservedSpace(Path directory, RaftLog log, boolean grows) {
         this.grows = grows;

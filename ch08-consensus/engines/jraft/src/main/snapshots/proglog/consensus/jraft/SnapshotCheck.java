@@ -50,13 +50,8 @@ public final class SnapshotCheck {
         this.reader = reader;
     }
 
-    /// Checks the copy of a snapshot in `folder`.
-    static void of(Path folder, Set<String> names) throws IOException {
-        of(folder, names, (_, _) -> {});
-    }
-
-    /// The same; `reader` gets the header and the index of each entry, maybe also of those after
-    /// the snapshot's.
+    /// Checks the copy of a snapshot in `folder`. `reader` gets the header and the index of each
+    /// entry, maybe also of those after the snapshot's.
     static void of(Path folder, Set<String> names, ObjLongConsumer<EntryHeader> reader)
             throws IOException {
         SnapshotCheck check = new SnapshotCheck(reader);

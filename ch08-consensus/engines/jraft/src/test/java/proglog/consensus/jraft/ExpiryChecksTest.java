@@ -163,7 +163,7 @@ final class ExpiryChecksTest {
     }
 
     private ReservedSpace room(long usableBytes) {
-        return new ReservedSpace(new SizedDirectory(directory, usableBytes), log);
+        return new ReservedSpace(new SizedDirectory(directory, usableBytes), log, false);
     }
 
     private static void check(Expiry expiry, int times) {

@@ -50,7 +50,7 @@ final class ExpiryTest {
         this.expiry =
                 new Expiry(
                         log,
-                        new ReservedSpace(directory, log),
+                        new ReservedSpace(directory, log, false),
                         new Expiry.Steps() {
                             @Override
                             public void proposeEntry() {

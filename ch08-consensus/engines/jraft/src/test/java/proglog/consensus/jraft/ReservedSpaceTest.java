@@ -121,6 +121,6 @@ final class ReservedSpaceTest {
     }
 
     private ReservedSpace withFree(long bytes) {
-        return new ReservedSpace(new SizedDirectory(directory, bytes), log);
+        return new ReservedSpace(new SizedDirectory(directory, bytes), log, false);
     }
 }

@@ -245,7 +245,12 @@ final class SnapshotCopyTest {
 
     private JRaftSnapshotStorage storage(Path folder) {
         return new JRaftSnapshotStorage(
-                folder, new RaftOptions(), new Endpoint(), links, SnapshotCheck::of, () -> false);
+                folder,
+                new RaftOptions(),
+                new Endpoint(),
+                links,
+                (copy, names) -> SnapshotCheck.of(copy, names, (_, _) -> {}),
+                () -> false);
     }
 
     private SnapshotDownload download(JRaftSnapshotStorage storage, SnapshotDownload.Leader leader)
