@@ -45,6 +45,16 @@ final class Assignments {
                 .toList();
     }
 
+    /// The nodes of the replicas that are not leaving.
+    static List<String> stayingNodes(LogState partition) {
+        return staying(partition).stream().map(CopyState::getNode).toList();
+    }
+
+    /// The nodes of all replicas.
+    static List<String> nodes(LogState partition) {
+        return partition.getCopiesList().stream().map(CopyState::getNode).toList();
+    }
+
     /// Whether the replica has all that a voter should have, unless it lags.
     static boolean votes(CopyState replica) {
         return replica.getPhase() == Phase.PHASE_FOUNDER || replica.getPhase() == Phase.PHASE_VOTER;

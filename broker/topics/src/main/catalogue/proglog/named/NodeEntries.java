@@ -16,9 +16,7 @@ final class NodeEntries {
     /// The names of the nodes that have a replica.
     static Set<String> holders(CatalogueState all) {
         Set<String> names = new TreeSet<>();
-        all.getLogsMap().values().stream()
-                .flatMap(partition -> partition.getCopiesList().stream())
-                .forEach(replica -> names.add(replica.getNode()));
+        all.getLogsMap().values().forEach(partition -> names.addAll(Assignments.nodes(partition)));
         return names;
     }
 

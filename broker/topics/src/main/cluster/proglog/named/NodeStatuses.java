@@ -18,7 +18,6 @@ import proglog.consensus.Consensus;
 import proglog.consensus.PeerChannel;
 import proglog.consensus.PeerNetwork;
 import proglog.named.v1.CopyReport;
-import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 import proglog.named.v1.ReportRequest;
@@ -290,7 +289,7 @@ final class NodeStatuses {
         return !nodes.isEmpty()
                 && Stream.concat(
                                 nodes.stream().map(ClusterNode::name),
-                                partition.getCopiesList().stream().map(CopyState::getNode))
+                                Assignments.nodes(partition).stream())
                         .allMatch(name -> formats.getOrDefault(name, 0) >= format);
     }
 

@@ -144,8 +144,8 @@ record ReplicaSet(
         String preferred = partition.getCopies(0).getNode();
         return works(preferred)
                 && reports.apply(preferred).filter(said -> !said.getIsStopping()).isPresent()
-                && partition.getCopiesList().stream()
-                        .flatMap(replica -> reports.apply(replica.getNode()).stream())
+                && Assignments.nodes(partition).stream()
+                        .flatMap(node -> reports.apply(node).stream())
                         .noneMatch(NodeReport::getIsOpening);
     }
 
@@ -201,12 +201,7 @@ record ReplicaSet(
                                         : report(node).getIsOpen()
                                                 || !report(node).getProblem().isEmpty());
         // A replica that has lost its files still counts in Raft's configuration.
-        long members =
-                Math.max(
-                        voters().count(),
-                        partition.getCopiesList().stream()
-                                .filter(replica -> !replica.getIsLeaving())
-                                .count());
+        long members = Math.max(voters().count(), Assignments.staying(partition).size());
         long working = voters().map(CopyState::getNode).filter(this::works).count();
         return isKnown && !hasLeader() && (hasMoved || 2 * working <= members);
     }

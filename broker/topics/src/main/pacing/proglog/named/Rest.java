@@ -3,7 +3,6 @@ package proglog.named;
 import java.time.Duration;
 import java.util.List;
 import proglog.named.v1.CopyReport;
-import proglog.named.v1.CopyState;
 import proglog.named.v1.NodeReport;
 
 /// Says by the reports whether the replica on `node` may stop its Raft timers. Immutable.
@@ -39,8 +38,7 @@ record Rest(ReplicaSet replicas, String node, CopyReport own) {
     }
 
     private List<String> openPeers() {
-        return replicas.partition().getCopiesList().stream()
-                .map(CopyState::getNode)
+        return Assignments.nodes(replicas.partition()).stream()
                 .filter(other -> !other.equals(node) && replicas.report(other).getIsOpen())
                 .toList();
     }

@@ -61,8 +61,7 @@ final class Cancellation {
         for (String name :
                 after.getLogsMap().keySet().stream().sorted(PartitionNames.ORDER).toList()) {
             LogState now = after.getLogsOrThrow(name);
-            List<String> staying =
-                    Assignments.staying(now).stream().map(CopyState::getNode).toList();
+            List<String> staying = Assignments.stayingNodes(now);
             Optional<Move> undone =
                     move(before.getLogsOrDefault(name, now))
                             .filter(move -> staying.contains(move.getFrom()));

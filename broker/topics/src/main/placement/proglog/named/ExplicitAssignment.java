@@ -7,7 +7,6 @@ import proglog.consensus.ClusterNode;
 import proglog.grpc.RejectedException;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
-import proglog.named.v1.Founder;
 import proglog.named.v1.LogState;
 
 /// The nodes that a client has chosen for the replicas of a partition. They are honoured whatever
@@ -26,13 +25,7 @@ record ExplicitAssignment(List<String> nodes) {
         }
         LogState.Builder founded = partition.toBuilder();
         for (String name : nodes) {
-            ClusterNode node = member(name, placement).orElseThrow();
-            founded.addCopies(CopyState.newBuilder().setNode(name).setPhase(Phase.PHASE_FOUNDER))
-                    .addFounders(
-                            Founder.newBuilder()
-                                    .setName(name)
-                                    .setRaftAddr(node.raftAddress())
-                                    .setRpcAddr(node.rpcAddress()));
+            Founding.addFounder(founded, member(name, placement).orElseThrow());
         }
         return founded.build();
     }
@@ -41,7 +34,8 @@ record ExplicitAssignment(List<String> nodes) {
     /// begun. It is idempotent at each stage of the move.
     LogState reassigned(LogState partition, Placement placement) {
         requireValid(partition, placement);
-        List<String> original = original(partition).orElseGet(() -> staying(partition));
+        List<String> original =
+                original(partition).orElseGet(() -> Assignments.stayingNodes(partition));
         LogState.Builder after = partition.toBuilder().clearCopies();
         for (String node : nodes) {
             CopyState joining =
@@ -69,7 +63,7 @@ record ExplicitAssignment(List<String> nodes) {
     /// could be cancelled.
     static ExplicitAssignment before(LogState partition) {
         return original(partition)
-                .filter(original -> !original.equals(staying(partition)))
+                .filter(original -> !original.equals(Assignments.stayingNodes(partition)))
                 .map(ExplicitAssignment::new)
                 .orElseThrow(() ->
                         RejectionReason.NO_REASSIGNMENT_IN_PROGRESS.exception(
@@ -83,17 +77,14 @@ record ExplicitAssignment(List<String> nodes) {
                 partition.getCopiesList().stream().filter(CopyState::getIsLeaving).toList();
         boolean onlyOriginalsVote =
                 leaving.stream().anyMatch(Assignments::votes)
-                        && Assignments.voters(partition).size() == staying(partition).size();
+                        && Assignments.voters(partition).size()
+                                == Assignments.stayingNodes(partition).size();
         return leaving.stream()
                 .map(replica -> List.copyOf(replica.getOriginalNodesList()))
                 .filter(stored -> !stored.isEmpty())
                 .findFirst()
                 .or(() ->
                         Optional.of(Assignments.voters(partition)).filter(_ -> onlyOriginalsVote));
-    }
-
-    private static List<String> staying(LogState partition) {
-        return Assignments.staying(partition).stream().map(CopyState::getNode).toList();
     }
 
     // The cluster would at once top up a partition that has fewer replicas.
@@ -119,11 +110,7 @@ record ExplicitAssignment(List<String> nodes) {
         if (placement.isDraining().test(node)) {
             throw invalid("%s is being emptied: choose another broker".formatted(node));
         }
-        if (placement.format().applyAsInt(node) < new TopicSettings(partition).format()) {
-            throw Rejection.failedPrecondition(
-                    "%s is too old for the settings of '%s': upgrade it"
-                            .formatted(node, partition.getName()));
-        }
+        placement.requireToRead(node, partition);
         if (!placement.hasRoom(node, partition)) {
             throw Rejection.failedPrecondition(
                     "%s has no room for '%s', because max-log-copies limits its replicas to %s: %s"

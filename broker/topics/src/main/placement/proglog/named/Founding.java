@@ -2,9 +2,7 @@ package proglog.named;
 
 import java.util.stream.Collectors;
 import proglog.consensus.ClusterNode;
-import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
-import proglog.named.v1.Founder;
 import proglog.named.v1.LogState;
 
 /// Chooses the founders of new partitions, which are their initial voters.
@@ -20,18 +18,19 @@ record Founding(Placement placement) {
         }
         LogState.Builder founded = partition.toBuilder();
         while (founded.getCopiesCount() < wanted) {
-            ClusterNode node = placement.best(founded.build(), _ -> true).orElseThrow();
-            founded.addCopies(
-                            CopyState.newBuilder()
-                                    .setNode(node.name())
-                                    .setPhase(Phase.PHASE_FOUNDER))
-                    .addFounders(
-                            Founder.newBuilder()
-                                    .setName(node.name())
-                                    .setRaftAddr(node.raftAddress())
-                                    .setRpcAddr(node.rpcAddress()));
+            addFounder(founded, placement.best(founded.build(), _ -> true).orElseThrow());
         }
         return placement.withBestLeader(founded.build());
+    }
+
+    /// Adds to `partition` a replica on `node` that founds its Raft group.
+    static void addFounder(LogState.Builder partition, ClusterNode node) {
+        partition.addCopiesBuilder().setNode(node.name()).setPhase(Phase.PHASE_FOUNDER);
+        partition
+                .addFoundersBuilder()
+                .setName(node.name())
+                .setRaftAddr(node.raftAddress())
+                .setRpcAddr(node.rpcAddress());
     }
 
     private RuntimeException noRoom(LogState partition, int placed, int requested) {

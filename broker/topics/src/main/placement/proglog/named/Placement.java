@@ -111,9 +111,7 @@ record Placement(
     /// In how many zones the replicas of `partition` and the nodes `more` are. A node without a
     /// zone counts as a zone of its own.
     long zones(LogState partition, String... more) {
-        return Stream.concat(
-                        Assignments.staying(partition).stream().map(CopyState::getNode),
-                        Stream.of(more))
+        return Stream.concat(Assignments.stayingNodes(partition).stream(), Stream.of(more))
                 .map(node -> zone.apply(node).isEmpty() ? "node " + node : zone.apply(node))
                 .distinct()
                 .count();
@@ -153,7 +151,7 @@ record Placement(
         return nodes.stream()
                         .map(ClusterNode::name)
                         .filter(isGone.negate())
-                        .allMatch(staying.stream().map(CopyState::getNode).toList()::contains)
+                        .allMatch(Assignments.stayingNodes(partition)::contains)
                 && staying.stream()
                         .filter(Assignments::votes)
                         .map(CopyState::getNode)

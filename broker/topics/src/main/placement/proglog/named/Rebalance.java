@@ -136,9 +136,7 @@ final class Rebalance {
     }
 
     private List<String> staying(LogInfo partition) {
-        return Assignments.staying(state(partition.getName())).stream()
-                .map(CopyState::getNode)
-                .toList();
+        return Assignments.stayingNodes(state(partition.getName()));
     }
 
     private static Stream<CopyInfo> joining(LogInfo partition) {

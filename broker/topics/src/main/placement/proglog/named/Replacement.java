@@ -65,7 +65,7 @@ record Replacement(CatalogueState after, List<String> stuck) {
     }
 
     private static boolean has(LogState partition, Predicate<String> isLost) {
-        return Assignments.staying(partition).stream().map(CopyState::getNode).anyMatch(isLost);
+        return Assignments.stayingNodes(partition).stream().anyMatch(isLost);
     }
 
     private static boolean hasLeader(LogState partition, Placement placement) {

@@ -171,8 +171,7 @@ final class Readiness {
                 !hasPassed
                         && partition.getCopiesCount() < Assignments.REPLICATION_FACTOR
                         && node.placement(all).hasRoom(node.name(), partition)
-                        && partition.getCopiesList().stream()
-                                .noneMatch(replica -> reports.isDown(replica.getNode()))
+                        && Assignments.nodes(partition).stream().noneMatch(reports::isDown)
                         && node.placement(all).by(sizes()).fits(node.name(), partition);
         return isDue ? Optional.of("it waits to get a replica") : Optional.empty();
     }

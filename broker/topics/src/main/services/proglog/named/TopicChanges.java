@@ -16,7 +16,6 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.consensus.ConsensusConfig;
 import proglog.named.v1.CatalogueState;
-import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.storage.SegmentedLogConfig;
 
@@ -150,8 +149,7 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
         Stream.concat(
                         reports.names().stream(),
                         partitions.stream()
-                                .flatMap(partition -> partition.getCopiesList().stream())
-                                .map(CopyState::getNode))
+                                .flatMap(partition -> Assignments.nodes(partition).stream()))
                 .forEach(node -> ClusterFormat.require(format, node, reports.format(node), all));
     }
 
@@ -188,15 +186,13 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
     }
 
     private boolean isServed(LogState partition) {
-        return partition.getCopiesList().stream()
-                .anyMatch(replica ->
-                        routes.node().reports().open(partition, replica.getNode()).isPresent());
+        return Assignments.nodes(partition).stream()
+                .anyMatch(name -> routes.node().reports().open(partition, name).isPresent());
     }
 
     private void warnOfSurvivors(LogState partition) {
         List<String> absent =
-                partition.getCopiesList().stream()
-                        .map(CopyState::getNode)
+                Assignments.nodes(partition).stream()
                         .filter(name -> routes.node().reports().of(name).isEmpty())
                         .toList();
         if (2 * absent.size() > partition.getCopiesCount()) {
