@@ -25,21 +25,7 @@ import proglog.named.Topics;
 import proglog.named.v1.RuleEntry.Operation;
 
 /// Dispatches the requests that only admin tools send. Thread-safe.
-record AdminApis(
-        ClusterApi cluster,
-        ReplicasApi replicas,
-        ProducersApi producers,
-        AclsApi acls,
-        UsersApi users) {
-
-    AdminApis(Topics topics, String clusterId) {
-        this(
-                new ClusterApi(topics, clusterId),
-                new ReplicasApi(topics),
-                new ProducersApi(topics),
-                new AclsApi(topics.access()),
-                new UsersApi(topics.access()));
-    }
+record AdminApis(Topics topics, String clusterId) {
 
     // kafka-configs asks for a user's quotas together with its credentials, which inspect shows.
     private static ApiMessage noQuotas(Caller caller) {
@@ -50,6 +36,9 @@ record AdminApis(
     }
 
     ApiMessage response(AbstractRequest body, Caller caller, Arrival arrival) {
+        var cluster = new ClusterApi(topics, clusterId);
+        var acls = new AclsApi(topics.access());
+        var users = new UsersApi(topics.access());
         return switch (body.data()) {
             case DescribeAclsRequestData _ ->
                     acls.describe(((DescribeAclsRequest) body).filter(), caller);
@@ -67,14 +56,15 @@ record AdminApis(
             case DescribeLogDirsRequestData request -> cluster.logDirs(request, caller);
             case DescribeQuorumRequestData request ->
                     cluster.quorum(request, body.version(), caller, arrival);
-            case DescribeProducersRequestData request -> producers.describe(request, caller);
-            case ElectLeadersRequestData request -> replicas.elect(request, caller);
+            case DescribeProducersRequestData request ->
+                    new ProducersApi(topics).describe(request, caller);
+            case ElectLeadersRequestData request -> new ReplicasApi(topics).elect(request, caller);
             case ListPartitionReassignmentsRequestData request ->
-                    replicas.reassignments(request, caller);
+                    new ReplicasApi(topics).reassignments(request, caller);
             case AlterPartitionReassignmentsRequestData request ->
-                    new ReassignmentsApi(replicas.topics()).alter(request, caller);
+                    new ReassignmentsApi(topics).alter(request, caller);
             case AlterReplicaLogDirsRequestData request ->
-                    new ReassignmentsApi(replicas.topics()).alterDirectories(request, caller);
+                    new ReassignmentsApi(topics).alterDirectories(request, caller);
             default -> throw Errors.UNSUPPORTED_VERSION.exception();
         };
     }

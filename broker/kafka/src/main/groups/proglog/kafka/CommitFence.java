@@ -48,6 +48,7 @@ record CommitFence(
     }
 
     /// Rejects a TxnOffsetCommit of a former member. A producer need not name a member at all.
+    /// Returns the log epoch to store with each offset.
     LongToIntFunction requireMayCommitInTransaction(Collection<Long> partitions) {
         boolean isAnonymous = epoch < 0 && memberId.isEmpty() && instanceId == null;
         if (isAnonymous || (epoch < 0 && !led.hasMembers(name))) {

@@ -1,7 +1,6 @@
 package proglog.kafka;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,10 +9,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongToIntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
@@ -206,18 +203,6 @@ final class Coordinator implements AutoCloseable {
                     || find(name)
                             .filter(group -> group.state() != ConsumerGroup.State.EMPTY)
                             .isPresent();
-        }
-
-        /// Throws what Kafka responds to a TxnOffsetCommit of this sender for the `partitions` with
-        /// these ids, unless it may commit. Returns the log epoch to store with each offset.
-        LongToIntFunction requireMayCommitInTransaction(
-                String group,
-                String memberId,
-                @Nullable String instanceId,
-                int generationOrEpoch,
-                Collection<Long> partitions) {
-            return new CommitFence(this, group, memberId, instanceId, generationOrEpoch)
-                    .requireMayCommitInTransaction(partitions);
         }
 
         /// Rejects the request unless the members of the group `name` may use `bytes` more.

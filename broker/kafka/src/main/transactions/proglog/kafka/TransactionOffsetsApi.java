@@ -114,11 +114,12 @@ record TransactionOffsetsApi(
 
     private static LongToIntFunction requireMember(
             Coordinator.Term led, TxnOffsetCommitRequestData request, Group.Builder change) {
-        return led.requireMayCommitInTransaction(
-                request.groupId(),
-                request.memberId(),
-                request.groupInstanceId(),
-                request.generationId(),
-                change.getCommitsMap().keySet());
+        return new CommitFence(
+                        led,
+                        request.groupId(),
+                        request.memberId(),
+                        request.groupInstanceId(),
+                        request.generationId())
+                .requireMayCommitInTransaction(change.getCommitsMap().keySet());
     }
 }

@@ -81,7 +81,8 @@ final class EpochGroupsTest {
 
     private Errors commitInTransaction(String member, int epoch, Long... partitions) {
         return error(led ->
-                led.requireMayCommitInTransaction(GROUP, member, null, epoch, Set.of(partitions)));
+                new CommitFence(led, GROUP, member, null, epoch)
+                        .requireMayCommitInTransaction(Set.of(partitions)));
     }
 
     private void storeClassic(Member... members) {
@@ -198,7 +199,8 @@ final class EpochGroupsTest {
 
     private int logEpoch(String member, int epoch) {
         return coordinator.with(led ->
-                led.requireMayCommitInTransaction(GROUP, member, null, epoch, Set.of(FIRST))
+                new CommitFence(led, GROUP, member, null, epoch)
+                        .requireMayCommitInTransaction(Set.of(FIRST))
                         .applyAsInt(FIRST));
     }
 
