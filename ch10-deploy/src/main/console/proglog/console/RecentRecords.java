@@ -7,6 +7,7 @@ import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.LogRecord;
 import proglog.OffsetRange;
+import proglog.grpc.ShownRecord;
 
 /// Caches the last records of a log for the page. Thread-safe.
 ///
@@ -45,7 +46,7 @@ final class RecentRecords {
         for (long offset = range.next() - 1; offset >= lowest && bytes < BUDGET_BYTES; offset--) {
             LogRecord record = log.read(offset);
             bytes += record.value().length();
-            read.addLast(RecordView.of(record, SHOWN_BYTES));
+            read.addLast(RecordView.of(ShownRecord.of(record), SHOWN_BYTES));
         }
         if (!read.isEmpty() && read.getLast().offset() != newest + 1) {
             last.clear(); // otherwise there would be a gap

@@ -2,15 +2,11 @@ package proglog.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import proglog.Bytes;
 import proglog.LogRecord;
+import proglog.console.TopicRecord.Field;
 import proglog.grpc.ShownRecord;
 
 /// A record as shown on the page. Immutable.
@@ -40,25 +36,17 @@ record RecordView(
     private static final int MAX_HEADERS = 20;
     private static final int MAX_KEY_BYTES = 200; // also of a header
 
-    /// Shows `record` with at most `max` bytes of its value.
-    static RecordView of(LogRecord record, int max) {
-        return of(ShownRecord.of(record), max);
-    }
-
-    /// The same with its key and headers.
+    /// Shows a record with its key and headers, and at most `max` bytes of its value.
     static RecordView of(ShownRecord whole, int max) {
         LogRecord record = whole.record();
-        int length = record.value().length();
-        boolean isCut = length > max;
-        byte[] shown = record.value().slice(0, Math.min(length, max)).toByteArray();
-        Optional<String> text = text(shown, isCut);
+        Field value = Field.of(record.value(), max);
         return new RecordView(
                 record.offset(),
                 record.appendedAt().toEpochMilli(),
-                length,
-                text.orElseGet(() -> HexFormat.ofDelimiter(" ").formatHex(shown)),
-                text.isPresent(),
-                isCut,
+                value.bytes(),
+                value.text(),
+                !value.kind().equals("binary"),
+                value.isCut(),
                 record.value().isNull(),
                 whole.key().map(RecordView::brief),
                 whole.headers().stream()
@@ -77,23 +65,7 @@ record RecordView(
     }
 
     private static String brief(Bytes bytes) {
-        boolean isCut = bytes.length() > MAX_KEY_BYTES;
-        byte[] start = bytes.slice(0, Math.min(bytes.length(), MAX_KEY_BYTES)).toByteArray();
-        return text(start, isCut).orElseGet(() -> HexFormat.ofDelimiter(" ").formatHex(start))
-                + (isCut ? " …" : "");
-    }
-
-    // The cut may split a character; the rest is still text.
-    static Optional<String> text(byte[] utf8, boolean isCut) {
-        CharBuffer text = CharBuffer.allocate(utf8.length);
-        CoderResult result =
-                StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8), text, !isCut);
-        return result.isError() || text.flip().chars().anyMatch(RecordView::isControl)
-                ? Optional.empty()
-                : Optional.of(text.toString());
-    }
-
-    private static boolean isControl(int character) {
-        return Character.isISOControl(character) && "\n\r\t".indexOf(character) < 0;
+        Field start = Field.of(bytes, MAX_KEY_BYTES);
+        return start.text() + (start.isCut() ? " …" : "");
     }
 }

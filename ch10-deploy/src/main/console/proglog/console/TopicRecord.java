@@ -2,6 +2,10 @@ package proglog.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -41,12 +45,26 @@ record TopicRecord(
             }
             boolean isCut = whole.length() > max;
             byte[] start = whole.slice(0, Math.min(whole.length(), max)).toByteArray();
-            Optional<String> text = RecordView.text(start, isCut);
+            Optional<String> text = asText(start, isCut);
             return new Field(
                     text.isPresent() ? "text" : "binary",
                     text.orElseGet(() -> HexFormat.ofDelimiter(" ").formatHex(start)),
                     whole.length(),
                     isCut);
+        }
+
+        // The cut may split a character; the rest is still text.
+        private static Optional<String> asText(byte[] utf8, boolean isCut) {
+            CharBuffer text = CharBuffer.allocate(utf8.length);
+            CoderResult result =
+                    StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8), text, !isCut);
+            return result.isError() || text.flip().chars().anyMatch(Field::isControl)
+                    ? Optional.empty()
+                    : Optional.of(text.toString());
+        }
+
+        private static boolean isControl(int character) {
+            return Character.isISOControl(character) && "\n\r\t".indexOf(character) < 0;
         }
     }
 

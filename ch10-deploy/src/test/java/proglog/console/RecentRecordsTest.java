@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.InMemoryLog;
 import proglog.LogRecord;
+import proglog.grpc.ShownRecord;
 
 /// The last records of a log, as people look at them.
 final class RecentRecordsTest {
@@ -71,7 +72,7 @@ final class RecentRecordsTest {
                 .returns("61 00 62", RecordView::value)
                 .returns(false, RecordView::isText);
         assertThat(view("", 100)).returns("", RecordView::value).returns(0, RecordView::bytes);
-        assertThat(RecordView.of(record(Bytes.copyOf((byte) 0xFF, (byte) 1)), 1))
+        assertThat(RecordView.of(ShownRecord.of(record(Bytes.copyOf((byte) 0xFF, (byte) 1))), 1))
                 .returns(false, RecordView::isText)
                 .returns(true, RecordView::isCut);
     }
@@ -101,7 +102,7 @@ final class RecentRecordsTest {
     }
 
     private static RecordView view(String value, int max) {
-        return RecordView.of(record(Bytes.utf8(value)), max);
+        return RecordView.of(ShownRecord.of(record(Bytes.utf8(value))), max);
     }
 
     private static LogRecord record(Bytes value) {
