@@ -14,8 +14,6 @@ import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogsGrpc;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
-import proglog.v1.GetServersRequest;
-import proglog.v1.LogGrpc;
 import proglog.v1.Server;
 
 /// The nodes that a local cluster relies on: its voters, and the nodes with replicas. Immutable.
@@ -33,10 +31,7 @@ record ClusterMembers(List<Server> voters, ListLogsResponse logs) {
                             .build();
             try {
                 return new ClusterMembers(
-                        LogGrpc.newBlockingStub(channel)
-                                .withDeadlineAfter(CALL)
-                                .getServers(GetServersRequest.getDefaultInstance())
-                                .getServersList(),
+                        ServersCommand.servers(channel),
                         plan.servesKafka()
                                 ? LogsGrpc.newBlockingStub(channel)
                                         .withDeadlineAfter(CALL)

@@ -3,6 +3,7 @@ package proglog.cli;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import proglog.named.PartitionFigures;
 
@@ -19,9 +20,7 @@ record PartitionStatus(Map<String, NodeMetrics> nodes) {
     private record Leader(String name, Map<String, Long> values) {
 
         String value(String series) {
-            return Optional.ofNullable(values.get("proglog_logs_" + series))
-                    .map(String::valueOf)
-                    .orElse("-");
+            return Objects.toString(values.get("proglog_logs_" + series), "-");
         }
     }
 
