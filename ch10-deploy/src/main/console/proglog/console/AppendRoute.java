@@ -14,21 +14,15 @@ import proglog.named.RejectionReason;
 import tools.jackson.databind.JsonNode;
 
 /// `POST /console/records`: appends what the page's form has. Thread-safe.
-final class AppendRoute {
+record AppendRoute(CommitLog log) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_COPIES = 10_000;
-
-    private final CommitLog log;
 
     /// @param first offset of the first record
     /// @param next one past the offset of the last record
     /// @param micros duration of the append
     private record Appended(long first, long next, long micros) {}
-
-    AppendRoute(CommitLog log) {
-        this.log = log;
-    }
 
     /// `{"value":"<text>","copies":<n>}`: appends `n` copies of the text in one batch.
     Response append(Request request) {

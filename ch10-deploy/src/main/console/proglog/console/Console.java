@@ -121,7 +121,9 @@ public final class Console implements AutoCloseable {
                         new RecordRoutes(records, ShownRecord::of, permits, RecordOutcomes.NONE)
                                 .byName());
         data.put("events", new EventStream(broadcaster));
-        data.put("positions", new PositionsRoute(log.positions()::all, log)::read);
+        data.put(
+                "positions",
+                new PositionsRoute(log.positions()::all, log, RecordOutcomes.NONE)::read);
         data.put(
                 "settings",
                 new SettingsRoute(name, settings, log.consensus()::nodes, peers::settings)::read);

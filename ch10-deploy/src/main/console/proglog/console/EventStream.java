@@ -8,16 +8,10 @@ import proglog.http.Request;
 import proglog.http.Response;
 
 /// `GET /console/events`: the state now and after each change, as server-sent events. Thread-safe.
-final class EventStream implements Handler {
+record EventStream(StateBroadcaster broadcaster) implements Handler {
 
     /// Browsers reconnect after this many milliseconds.
     private static final Bytes BEGINNING = Bytes.utf8("retry: 1000\n\n");
-
-    private final StateBroadcaster broadcaster;
-
-    EventStream(StateBroadcaster broadcaster) {
-        this.broadcaster = broadcaster;
-    }
 
     @Override
     public Response handle(Request request) {

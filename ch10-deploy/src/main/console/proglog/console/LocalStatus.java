@@ -15,23 +15,11 @@ import proglog.consensus.Leadership;
 import proglog.consensus.ReplicatedLog;
 
 /// Reads the status of this node. Thread-safe.
-final class LocalStatus implements Supplier<NodeStatus> {
-
-    private final String name;
-    private final ConsoleAddresses consoles;
-    private final ReplicatedLog log;
-    private final PaceMeter pace;
-    private final Path data;
-
-    /// @param data the node's data directory
-    LocalStatus(
-            String name, ConsoleAddresses consoles, ReplicatedLog log, PaceMeter pace, Path data) {
-        this.name = name;
-        this.consoles = consoles;
-        this.log = log;
-        this.pace = pace;
-        this.data = data;
-    }
+///
+/// @param data the node's data directory
+record LocalStatus(
+        String name, ConsoleAddresses consoles, ReplicatedLog log, PaceMeter pace, Path data)
+        implements Supplier<NodeStatus> {
 
     @Override
     public NodeStatus get() {

@@ -14,14 +14,14 @@ import proglog.http.Response;
 
 /// `GET /console/positions`: how far the consumers have read that saved their positions in the
 /// cluster. Thread-safe.
-final class PositionsRoute {
+///
+/// @param positions the saved positions by name
+/// @param log the log that the consumers read
+record PositionsRoute(
+        Function<Deadline, Map<String, Long>> positions, CommitLog log, RecordOutcomes outcomes) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_SHOWN = 100;
-
-    private final Function<Deadline, Map<String, Long>> positions;
-    private final CommitLog log;
-    private final RecordOutcomes outcomes;
 
     /// @param name the consumer's name
     /// @param position the offset of the record that it reads next
@@ -32,21 +32,6 @@ final class PositionsRoute {
     /// @param count the number of all consumers
     /// @param consumers those that lag most
     private record Consumers(boolean isKnown, int count, List<Position> consumers) {}
-
-    /// @param positions the saved positions by name
-    /// @param log the log that the consumers read
-    PositionsRoute(Function<Deadline, Map<String, Long>> positions, CommitLog log) {
-        this(positions, log, RecordOutcomes.NONE);
-    }
-
-    PositionsRoute(
-            Function<Deadline, Map<String, Long>> positions,
-            CommitLog log,
-            RecordOutcomes outcomes) {
-        this.outcomes = outcomes;
-        this.positions = positions;
-        this.log = log;
-    }
 
     Response read(Request request) {
         return LogResponses.json(this::consumers);

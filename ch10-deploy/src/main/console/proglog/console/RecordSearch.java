@@ -19,14 +19,11 @@ import proglog.grpc.ShownRecord;
 ///
 /// A search ends after a second, so that it keeps no thread of the log busy for a page that has
 /// been closed. A page that wants more continues where it ended.
-final class RecordSearch {
+record RecordSearch(CommitLog log, Function<LogRecord, ShownRecord> shown) {
 
     private static final Duration FRESH_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration SEARCH_TIME = Duration.ofSeconds(1);
     private static final long MAX_BYTES = 8L * 1024 * 1024;
-
-    private final CommitLog log;
-    private final Function<LogRecord, ShownRecord> shown;
 
     /// The records that a search has found.
     ///
@@ -34,11 +31,6 @@ final class RecordSearch {
     /// @param end one past the last offset that was looked at
     /// @param until where the search ends if it is continued
     record Found(List<LogRecord> records, long end, long until) {}
-
-    RecordSearch(CommitLog log, Function<LogRecord, ShownRecord> shown) {
-        this.log = log;
-        this.shown = shown;
-    }
 
     /// The first records that `query` describes. Throws an `IllegalArgumentException` if it begins
     /// or ends at no place.

@@ -13,17 +13,11 @@ import proglog.http.Response;
 /// It stops two attacks: requests from a foreign page, which have a foreign `Origin`, and DNS
 /// rebinding, where the `Host` is foreign. Clients that are not browsers send no `Origin` and are
 /// accepted. Thread-safe.
-final class RequestGuard implements Filter {
+record RequestGuard(ConsoleAddresses consoles) implements Filter {
 
     private static final Pattern ORIGIN = Pattern.compile("https?://([^/]+)");
     private static final Pattern LITERAL =
             Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9A-Fa-f:.]+]");
-
-    private final ConsoleAddresses consoles;
-
-    RequestGuard(ConsoleAddresses consoles) {
-        this.consoles = consoles;
-    }
 
     @Override
     public Response apply(Request request, Handler next) {

@@ -12,31 +12,20 @@ import proglog.http.Response;
 
 /// `GET /console/settings?node=<name>`: the settings of a node; without a name, of this one.
 /// Thread-safe.
-final class SettingsRoute {
-
-    private final String self;
-    private final List<SettingView> own;
-    private final Supplier<List<ClusterNode>> voters;
-    private final Function<ClusterNode, List<SettingView>> peers;
+///
+/// @param self this node's name
+/// @param own this node's settings
+/// @param voters the nodes of the cluster
+/// @param peers asks another node; throws a [StatusRuntimeException] without a response
+record SettingsRoute(
+        String self,
+        List<SettingView> own,
+        Supplier<List<ClusterNode>> voters,
+        Function<ClusterNode, List<SettingView>> peers) {
 
     /// @param node the node
     /// @param settings its settings
     private record Settings(String node, List<SettingView> settings) {}
-
-    /// @param self this node's name
-    /// @param own this node's settings
-    /// @param voters the nodes of the cluster
-    /// @param peers asks another node; throws a [StatusRuntimeException] without a response
-    SettingsRoute(
-            String self,
-            List<SettingView> own,
-            Supplier<List<ClusterNode>> voters,
-            Function<ClusterNode, List<SettingView>> peers) {
-        this.self = self;
-        this.own = own;
-        this.voters = voters;
-        this.peers = peers;
-    }
 
     Response read(Request request) {
         String name = request.query().getOrDefault("node", List.of(self)).getFirst();

@@ -22,7 +22,9 @@ final class PositionsRouteTest {
     void hasTheConsumersThatLagMostFirst() {
         var _ = log.append(List.of(Bytes.EMPTY, Bytes.EMPTY, Bytes.EMPTY));
 
-        Response response = new PositionsRoute(_ -> Map.of("a", 3L, "b", 1L), log).read(REQUEST);
+        Response response =
+                new PositionsRoute(_ -> Map.of("a", 3L, "b", 1L), log, RecordOutcomes.NONE)
+                        .read(REQUEST);
 
         assertThat(response.body().toUtf8())
                 .isEqualTo(
@@ -33,7 +35,8 @@ final class PositionsRouteTest {
 
     @Test
     void showsNoNegativeLag() {
-        Response response = new PositionsRoute(_ -> Map.of("a", 9L), log).read(REQUEST);
+        Response response =
+                new PositionsRoute(_ -> Map.of("a", 9L), log, RecordOutcomes.NONE).read(REQUEST);
 
         assertThat(response.body().toUtf8()).contains("\"position\":9,\"lag\":0");
     }
@@ -45,7 +48,8 @@ final class PositionsRouteTest {
                         _ -> {
                             throw LogUnavailableException.closed();
                         },
-                        log);
+                        log,
+                        RecordOutcomes.NONE);
 
         assertThat(route.read(REQUEST).body().toUtf8())
                 .isEqualTo("{\"isKnown\":false,\"count\":0,\"consumers\":[]}");

@@ -22,23 +22,11 @@ import proglog.storage.DurableFiles;
 
 /// Starts and stops the nodes of a local cluster. Not thread-safe; its caller holds the cluster's
 /// lock.
-final class LocalCluster {
+record LocalCluster(
+        ClusterDirectory directory, ClusterPlan plan, NodeLauncher launcher, PrintWriter err) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration PERIOD = Duration.ofMillis(100);
-
-    private final ClusterDirectory directory;
-    private final ClusterPlan plan;
-    private final NodeLauncher launcher;
-    private final PrintWriter err;
-
-    LocalCluster(
-            ClusterDirectory directory, ClusterPlan plan, NodeLauncher launcher, PrintWriter err) {
-        this.directory = directory;
-        this.plan = plan;
-        this.launcher = launcher;
-        this.err = err;
-    }
 
     /// Starts `nodes` and waits until all of them have joined, and for their readiness. Returns the
     /// leader, or nothing if a majority of nodes is down. If a node cannot start, stops the others
