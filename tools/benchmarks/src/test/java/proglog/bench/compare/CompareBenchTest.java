@@ -8,6 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +28,9 @@ class CompareBenchTest {
     static final Scale TINY =
             new Scale("tiny", 1, Duration.ofMillis(10), 1, 1, Duration.ofMillis(50), 5, 1);
 
+    private static final long STALL_MINUTES = 5;
+
+    private final StringWriter progress = new StringWriter(); // a line for each load
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
     private final CommandLine command =
@@ -57,10 +65,14 @@ class CompareBenchTest {
     @Tag("slow") // it downloads the other systems and starts eighteen processes
     @Tag("cluster")
     @Tag("minutes")
-    @Timeout(600)
+    @Timeout(value = 3, unit = TimeUnit.HOURS) // it fails when it stalls
     void measuresEverySystemAndLeavesNothingBehind(@TempDir Path directory) throws Exception {
         CompareReport report =
-                run(directory, List.copyOf(ComparedLoad.all().keySet()), OtherSystems.NAMES);
+                unlessItStalls(() ->
+                        run(
+                                directory,
+                                List.copyOf(ComparedLoad.all().keySet()),
+                                OtherSystems.NAMES));
 
         assertThat(report.absent()).isEmpty();
         assertThat(report.systems()).hasSize(1 + OtherSystems.NAMES.size());
@@ -77,6 +89,24 @@ class CompareBenchTest {
         assertThat(directory).isEmptyDirectory();
     }
 
+    private CompareReport unlessItStalls(Callable<CompareReport> comparison) throws Exception {
+        try (var thread = Executors.newSingleThreadExecutor()) {
+            Future<CompareReport> report = thread.submit(comparison);
+            try {
+                while (true) {
+                    String shown = progress.toString();
+                    try {
+                        return report.get(STALL_MINUTES, TimeUnit.MINUTES);
+                    } catch (TimeoutException _) {
+                        assertThat(progress.toString()).as("the progress").isNotEqualTo(shown);
+                    }
+                }
+            } finally {
+                thread.shutdownNow();
+            }
+        }
+    }
+
     private CompareReport run(Path directory, List<String> loads, List<String> systems)
             throws Exception {
         return new CompareRun(
@@ -91,7 +121,7 @@ class CompareBenchTest {
                         Optional.empty(),
                         Optional.empty(),
                         new PrintWriter(err),
-                        new StatusLine(new PrintWriter(err), false))
+                        new StatusLine(new PrintWriter(progress), true))
                 .run();
     }
 }
