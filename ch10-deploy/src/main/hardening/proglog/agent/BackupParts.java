@@ -18,7 +18,7 @@ import proglog.agent.v1.BackupResponse;
 /// one. Not thread-safe.
 final class BackupParts implements AutoCloseable {
 
-    private static final Duration SILENCE = Duration.ofMinutes(5);
+    static final Duration SILENCE = Duration.ofMinutes(5);
 
     private final Context.CancellableContext call;
     private final Iterator<BackupResponse> parts;
@@ -54,16 +54,21 @@ final class BackupParts implements AutoCloseable {
 
     /// The next part of a kind that this version knows.
     BackupResponse next() throws IOException {
+        BackupResponse part = nextOfAnyKind();
+        while (part.getPartCase() == BackupResponse.PartCase.PART_NOT_SET) {
+            part = nextOfAnyKind();
+        }
+        return part;
+    }
+
+    private BackupResponse nextOfAnyKind() throws IOException {
         CompletableFuture<Boolean> isSilent = new CompletableFuture<>();
         var _ =
                 isSilent.completeOnTimeout(true, SILENCE.toSeconds(), TimeUnit.SECONDS)
                         .thenApply(silent -> silent && call.cancel(null));
         try {
-            while (parts.hasNext()) {
-                BackupResponse part = parts.next();
-                if (part.getPartCase() != BackupResponse.PartCase.PART_NOT_SET) {
-                    return part;
-                }
+            if (parts.hasNext()) {
+                return parts.next();
             }
             throw new IOException("the node ended the backup before it was complete");
         } catch (StatusRuntimeException failure) {

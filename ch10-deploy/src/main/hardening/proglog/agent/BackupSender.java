@@ -7,8 +7,11 @@ import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
 import proglog.agent.v1.BackupEnds;
 import proglog.agent.v1.BackupResponse;
 import proglog.agent.v1.FileBegins;
@@ -23,6 +26,8 @@ final class BackupSender {
     private static final int CHUNK_BYTES = 256 * 1024;
 
     private final FlowControlledResponses<BackupResponse> responses;
+    private final Duration quiet;
+    private Deadline nextSign;
     private int files;
 
     private interface Content {
@@ -31,8 +36,24 @@ final class BackupSender {
         ByteBuffer read(String name, long position, int limit) throws IOException;
     }
 
-    BackupSender(FlowControlledResponses<BackupResponse> responses) {
+    /// @param quiet the least time between two signs of progress
+    BackupSender(FlowControlledResponses<BackupResponse> responses, Duration quiet) {
         this.responses = responses;
+        this.quiet = quiet;
+        this.nextSign = Deadline.after(quiet);
+    }
+
+    /// Sends an empty part if one is due, because a client gives a silent node up.
+    void showProgress() {
+        if (!nextSign.hasPassed()) {
+            return;
+        }
+        try {
+            send(BackupResponse.getDefaultInstance());
+        } catch (InterruptedIOException ended) {
+            throw new LogUnavailableException("the client has given the backup up", ended);
+        }
+        nextSign = Deadline.after(quiet);
     }
 
     /// Sends the snapshot that is linked in `folder`.

@@ -92,7 +92,7 @@ final class BackupService extends AgentImplBase {
             FlowControlledResponses<BackupResponse> responses) {
         try {
             await(consensus.barrier());
-            BackupSender sender = new BackupSender(responses);
+            BackupSender sender = new BackupSender(responses, BackupParts.SILENCE.dividedBy(5));
             boolean isOneMoment =
                     named.isPresent() && named.get().sendMoment(request, caller, sender);
             if (!isOneMoment) {

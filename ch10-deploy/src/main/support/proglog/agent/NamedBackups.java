@@ -108,7 +108,7 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
     boolean sendMoment(BackupRequest request, Optional<Subject> caller, BackupSender sender)
             throws IOException {
         var _ = list(request, caller); // before other clients wait for this one
-        Optional<Moment> taken = logs.topics().moment();
+        Optional<Moment> taken = logs.topics().moment(sender::showProgress);
         if (taken.isEmpty()) {
             return false;
         }

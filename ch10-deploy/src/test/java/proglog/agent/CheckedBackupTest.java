@@ -9,6 +9,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -18,6 +19,9 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +50,7 @@ final class CheckedBackupTest {
     private final Map<String, byte[]> sent = new TreeMap<>(); // the state comes last
     private final Server node;
     private final ManagedChannel channel;
+    private volatile Duration quiet = Duration.ofDays(1); // by the test
 
     CheckedBackupTest(@TempDir Path root) throws IOException {
         this.folder = Files.createDirectory(root.resolve("backups"));
@@ -81,6 +86,25 @@ final class CheckedBackupTest {
 
         assertThat(Backup.verify(file)).endsWith("can be restored: it has the records [0, 1050)");
         assertThat(file).hasBinaryContent(stream.toByteArray());
+    }
+
+    @Test
+    void aSignOfProgressComesOnlyWhenItIsDueAndIsNoPartOfTheFile() throws IOException {
+        assertThat(parts()).noneMatch(BackupResponse.getDefaultInstance()::equals);
+
+        quiet = Duration.ZERO;
+
+        assertThat(parts()).startsWith(BackupResponse.getDefaultInstance());
+        Backup.write(channel, file);
+        assertThat(Backup.verify(file)).endsWith("can be restored: it has the records [0, 1050)");
+    }
+
+    private List<BackupResponse> parts() {
+        List<BackupResponse> parts = new ArrayList<>();
+        AgentGrpc.newBlockingStub(channel)
+                .backup(BackupRequest.getDefaultInstance())
+                .forEachRemaining(parts::add);
+        return parts;
     }
 
     @Test
@@ -188,6 +212,16 @@ final class CheckedBackupTest {
 
         @Override
         public void backup(BackupRequest request, StreamObserver<BackupResponse> parts) {
+            var paced =
+                    FlowControlledResponses.of((ServerCallStreamObserver<BackupResponse>) parts);
+            Thread.ofVirtual()
+                    .start(() -> {
+                        new BackupSender(paced, quiet).showProgress();
+                        sendFiles(parts);
+                    });
+        }
+
+        private void sendFiles(StreamObserver<BackupResponse> parts) {
             sent.forEach((name, bytes) -> {
                 var begins = FileBegins.newBuilder().setName(name).setSize(bytes.length);
                 parts.onNext(BackupResponse.newBuilder().setFile(begins).build());

@@ -43,14 +43,14 @@ public final class Moment implements AutoCloseable {
     }
 
     /// A moment during this call; empty if a node is of an earlier version.
-    static Optional<Moment> take(BackupSources sources) {
+    static Optional<Moment> take(BackupSources sources, Runnable onProgress) {
         if (sources.hasEarlierVersion()) {
             return Optional.empty();
         }
         Moment moment = new Moment(sources);
         try {
             sources.renew();
-            moment.pins = new MomentSearch(sources, MomentSearch.PATIENCE).find();
+            moment.pins = new MomentSearch(sources, MomentSearch.PATIENCE, onProgress).find();
             sources.keepOnly(moment.pins);
             moment.unread.addAll(moment.partitions().keySet());
             return Optional.of(moment);

@@ -41,6 +41,7 @@ final class MomentSearch {
 
     private final Cluster cluster;
     private final Duration patience;
+    private final Runnable onProgress;
     private final Map<Long, Pin> pins = new HashMap<>();
     private Set<Long> changed = Set.of(); // by the last round, with those that have failed
     private Map<Long, String> failures = Map.of(); // of the last round
@@ -68,7 +69,9 @@ final class MomentSearch {
         String describe(long log);
     }
 
-    MomentSearch(Cluster cluster, Duration patience) {
+    /// @param onProgress runs whenever fewer logs lack a pin than before, and never during a hold
+    MomentSearch(Cluster cluster, Duration patience, Runnable onProgress) {
+        this.onProgress = onProgress;
         this.cluster = cluster;
         this.patience = patience;
     }
@@ -115,9 +118,14 @@ final class MomentSearch {
     private void pinAll() {
         Deadline deadline = Deadline.after(patience);
         int fewest = Integer.MAX_VALUE;
+        int fewestEver = Integer.MAX_VALUE; // new topics do not raise it, so progress is finite
         while (true) {
             Set<Long> missing = new HashSet<>(currentLogs());
             missing.removeIf(log -> pins.containsKey(log) && !failures.containsKey(log));
+            if (missing.size() < fewestEver) {
+                fewestEver = missing.size();
+                onProgress.run();
+            }
             if (missing.isEmpty()) {
                 return;
             } else if (failures.isEmpty() || missing.size() < fewest) {

@@ -88,9 +88,10 @@ public final class Topics {
     }
 
     /// Snapshots of all logs at one moment during this call, for a backup; empty if a node is of an
-    /// earlier version. Appends wait while the nodes take the last of those snapshots.
-    public Optional<Moment> moment() {
-        return Moment.take(new BackupSources(routes, pinned));
+    /// earlier version. Appends wait while the nodes take the last of those snapshots. `onProgress`
+    /// runs on this thread whenever the search has advanced, and may end it by throwing.
+    public Optional<Moment> moment(Runnable onProgress) {
+        return Moment.take(new BackupSources(routes, pinned), onProgress);
     }
 
     TransactionRoutes transactionCalls() {

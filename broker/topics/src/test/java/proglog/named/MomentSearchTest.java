@@ -35,6 +35,7 @@ final class MomentSearchTest {
         private int failingHolds; // so many holds end before their first round has
         private int failingRounds; // so many rounds of all logs lack the last one
         private int holds;
+        private int rounds;
         private boolean isHeld;
 
         Simulated(long seed, int logs) {
@@ -62,6 +63,7 @@ final class MomentSearchTest {
 
         @Override
         public Round pin(Set<Long> logs, Deadline deadline) {
+            rounds++;
             if (isHeld) {
                 heldRounds.add(Set.copyOf(logs));
             }
@@ -96,7 +98,7 @@ final class MomentSearchTest {
 
         Map<Long, Long> search() {
             Map<Long, Long> found = new HashMap<>();
-            new MomentSearch(this, Duration.ZERO)
+            new MomentSearch(this, Duration.ZERO, () -> {})
                     .find()
                     .forEach((log, pin) -> found.put(log, pin.index()));
             return found;
@@ -135,7 +137,20 @@ final class MomentSearchTest {
         Simulated cluster = new Simulated(1, 5);
         cluster.failingRounds = 20;
 
-        assertThat(new MomentSearch(cluster, Duration.ofHours(1)).find()).hasSize(5);
+        assertThat(new MomentSearch(cluster, Duration.ofHours(1), () -> {}).find()).hasSize(5);
+    }
+
+    @Test
+    void showsProgressOnlyWhileFewerLogsLackAPin() {
+        Simulated cluster = new Simulated(1, 5);
+        cluster.leaderless = Set.of(3L);
+        List<Integer> rounds = new ArrayList<>();
+        var search = new MomentSearch(cluster, Duration.ZERO, () -> rounds.add(cluster.rounds));
+
+        assertThatThrownBy(search::find).isInstanceOf(LogUnavailableException.class);
+
+        assertThat(cluster.rounds).isGreaterThan(1);
+        assertThat(rounds).containsExactly(0, 1);
     }
 
     @Test
