@@ -14,14 +14,18 @@ jobs:
       fail-fast: false
       matrix:
         step: # those that have passed in docs/development/checks.md
+          - slow-tests
           - kubernetes
           - kafka-oracle
           - torture-upgrade
           - torture-five-nodes
+          - torture-idle
+          - torture-overload
           - torture-growth
           - torture-engines
           - torture-recovery
           - speed
+          - fuzzing
           - reproducible
           - course-kubernetes
     runs-on: ubuntu-latest
