@@ -22,7 +22,7 @@ final class RaftThread implements AutoCloseable {
     /// What else is done on this thread, for this node's callers.
     interface Duties {
 
-        /// Before Raft is asked what to do.
+        /// Each time before Raft is asked what to do: a stored vote may have elected this node.
         void begin(RaftCore raft, long nowMillis);
 
         /// Raft asks for this.
@@ -106,8 +106,8 @@ final class RaftThread implements AutoCloseable {
         for (Optional<Consumer<RaftCore>> next = first; next.isPresent(); next = inputs.next()) {
             next.get().accept(raft);
         }
-        duties.begin(raft, nowMillis());
         do {
+            duties.begin(raft, nowMillis());
             Output output = raft.output();
             output.messages().forEach(peers::send);
             duties.learn(output);
