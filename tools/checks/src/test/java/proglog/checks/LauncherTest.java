@@ -159,6 +159,18 @@ final class LauncherTest {
     }
 
     @Test
+    void buildsNoChapterForTheHelpOfTheTests() throws IOException, InterruptedException {
+        Files.createFile(tree.resolve("ch03-storage/pom.xml"));
+
+        proglog(withJdk(), "test", "--help");
+
+        assertThat(mavenCalls())
+                .singleElement()
+                .asString()
+                .contains("-pl tools/workbook,tools/suite -am package");
+    }
+
+    @Test
     void runsAllTestsOnAllModules() throws IOException, InterruptedException {
         proglog(withJdk(), "test", "--all");
 
