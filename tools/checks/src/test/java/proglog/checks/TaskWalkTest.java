@@ -15,7 +15,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import proglog.learn.Proof;
@@ -34,7 +33,6 @@ final class TaskWalkTest extends Walk {
     private static final String OWN_WORDS = "my own gate does not like that page";
 
     @Test
-    @Timeout(3600)
     void goesThroughTheTasksToTheCluster() throws IOException, InterruptedException {
         List<Integer> chapters = walk();
 

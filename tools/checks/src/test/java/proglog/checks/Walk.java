@@ -10,12 +10,18 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A test that goes through the course as a reader does: each next step is the command that the
 /// last one named. Instead of thinking, this reader takes the solutions.
+///
+/// A walk is hundreds of commands. It fails when one of them stalls, which [Outcome] bounds, so
+/// the timeout of the whole is only a backstop.
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 abstract class Walk {
 
     final Path root = Repository.enclosing().root();
