@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// A test that goes through the course as a reader does: each next step is the command that the
 /// last one named. Instead of thinking, this reader takes the solutions.
 ///
-/// A walk is hundreds of commands. It fails when one of them stalls, which [Outcome] bounds, so
-/// the timeout of the whole is only a backstop.
+/// A walk is hundreds of commands. It fails when one of them stalls, which [Outcome] bounds, so the
+/// timeout of the whole is only a backstop.
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 abstract class Walk {
 
