@@ -37,7 +37,9 @@ final class TaskWalkTest extends Walk {
         List<Integer> chapters = walk();
 
         assertThat(chapters).isEqualTo(Proof.chapters(root));
-        assertThat(learn("check", "1")).containsPattern(ALL_GREEN);
+        for (int chapter : chapters) {
+            assertThat(learn("check", String.valueOf(chapter))).containsPattern(ALL_GREEN);
+        }
         assertThat(learn("carry", "8"))
                 .contains("ch01-http-log: ", "ch08-consensus: ")
                 .containsPattern(ALL_GREEN);
