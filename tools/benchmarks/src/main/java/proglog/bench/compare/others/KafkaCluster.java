@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -219,10 +220,11 @@ final class KafkaCluster implements AutoCloseable {
 
     /// These nodes, on which new topics have `settings` and a name that begins with `prefix`.
     Brokers brokers(String prefix, Map<String, String> settings) {
+        AtomicInteger created = new AtomicInteger();
         return new Brokers(
                 clientSettings,
                 partitions -> {
-                    String topic = prefix + "-events" + partitions;
+                    String topic = prefix + "-events" + created.incrementAndGet();
                     createTopic(topic, partitions, settings);
                     return topic;
                 },
