@@ -27,6 +27,8 @@ jobs:
           - speed
           - fuzzing
           - reproducible
+          - course-proof
+          - course-exam
           - course-kubernetes
     runs-on: ubuntu-latest
     timeout-minutes: 120
