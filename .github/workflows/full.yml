@@ -29,6 +29,7 @@ jobs:
           - reproducible
           - course-proof
           - course-exam
+          - pages
           - course-kubernetes
     runs-on: ubuntu-latest
     timeout-minutes: 120
