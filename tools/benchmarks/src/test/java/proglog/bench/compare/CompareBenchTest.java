@@ -84,7 +84,7 @@ class CompareBenchTest {
                         assertThat(comparison.results()).hasSize(1 + OtherSystems.NAMES.size()));
         assertThat(report.comparisons())
                 .filteredOn(EventLoads::measured)
-                .hasSize(25)
+                .hasSize(26)
                 .allSatisfy(comparison -> assertThat(comparison.results()).hasSize(3));
         assertThat(directory).isEmptyDirectory();
     }
