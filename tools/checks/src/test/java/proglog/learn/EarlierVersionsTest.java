@@ -3,20 +3,15 @@ package proglog.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// uses. Restore that; decision 46 has the rule.
 @Tag("seconds")
 final class EarlierVersionsTest {
+
+    private static final String RELEASES = "proglog.learn.ReleasedStarters#releases";
 
     // The tasks that have got methods or files since a release.
     private static final Map<String, String> NEWER_TASKS =
@@ -43,7 +40,7 @@ final class EarlierVersionsTest {
     @TempDir private Path reader;
 
     @ParameterizedTest(name = "release {0}")
-    @MethodSource("proglog.learn.ReleasedStarters#releases")
+    @MethodSource(RELEASES)
     void compilesAndLinks(String release) throws IOException {
         Workbook workbook = installed(release);
         List<String> blank = new ArrayList<>();
@@ -57,36 +54,19 @@ final class EarlierVersionsTest {
         assertThat(String.join(" ", blank)).isEqualTo(NEWER_TASKS.getOrDefault(release, ""));
     }
 
-    // Most tasks have the same code in several releases, and each version of a task runs once.
-    @Test
     @Tag("slow")
-    @Timeout(value = 3, unit = TimeUnit.HOURS) // a backstop: each chapter's tests have a bound
-    void passesItsTasks() throws IOException {
-        Set<String> tested = new HashSet<>();
-        for (String release : ReleasedStarters.releases()) {
-            Map<String, List<String>> failed = failures(installed(release), tested);
-
-            assertThat(failed.keySet())
-                    .as("release %s: %s", release, failed)
-                    .isEqualTo(STRICTER_TASKS.getOrDefault(release, Set.of()));
-        }
-    }
-
-    // Runs the tasks whose versions are not in `tested`, and adds those.
-    private Map<String, List<String>> failures(Workbook workbook, Set<String> tested) {
+    @Timeout(1800)
+    @ParameterizedTest(name = "release {0}")
+    @MethodSource(RELEASES)
+    void passesItsTasks(String release) throws IOException {
+        Workbook workbook = installed(release);
         Map<String, List<String>> failed = new TreeMap<>();
         for (Chapter chapter : workbook.course().modules()) {
             Set<TaskId> blank = compiled(workbook, chapter).blank();
-            List<Exercise> untested = new ArrayList<>();
-            for (Exercise exercise : chapter.exercises()) {
-                if (!blank.contains(exercise.task())
-                        && tested.add(version(workbook.desk(chapter), exercise))) {
-                    untested.add(exercise);
-                }
-            }
-            if (untested.isEmpty()) {
-                continue;
-            }
+            List<Exercise> written =
+                    chapter.exercises().stream()
+                            .filter(one -> !blank.contains(one.task()))
+                            .toList();
             ClassPath classes = chapter.classPath().behind(List.of(workbook.classes(chapter)));
             TestProcess.Outcome outcome =
                     new TestProcess(
@@ -95,29 +75,22 @@ final class EarlierVersionsTest {
                                     classes,
                                     reader.resolve("run"),
                                     Duration.ofMinutes(10))
-                            .run(untested.stream().map(Trial::of).toList());
-            for (Exercise exercise : untested) {
+                            .run(written.stream().map(Trial::of).toList());
+            for (Exercise exercise : written) {
                 Findings findings = new Findings(exercise, outcome);
                 if (!findings.isGreen()) {
                     failed.put(exercise.id(), findings.firstFailure());
                 }
             }
         }
-        return failed;
-    }
-
-    // The task, and the reader's files of it without comments and layout.
-    private static String version(Desk desk, Exercise exercise) {
-        return exercise.files().stream()
-                .flatMap(file -> desk.file(file.name()).stream())
-                .map(own -> own.text().replaceAll("(?m)^\\s*//.*$|\\s", ""))
-                .collect(Collectors.joining("", exercise.id(), ""));
+        assertThat(failed.keySet())
+                .as("%s", failed)
+                .isEqualTo(STRICTER_TASKS.getOrDefault(release, Set.of()));
     }
 
     private Workbook installed(String release) throws IOException {
-        Path home = Files.createDirectory(reader.resolve(release));
-        ReleasedStarters.install(release, home);
-        return new Workbook(new Course(ReleasedStarters.ROOT, home), InstantSource.system());
+        ReleasedStarters.install(release, reader);
+        return new Workbook(new Course(ReleasedStarters.ROOT, reader), InstantSource.system());
     }
 
     private static Overlay compiled(Workbook workbook, Chapter chapter) {
