@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
@@ -65,6 +66,7 @@ final class WalkTest extends Walk {
 
     // The course's jar has a complete Raft, which must not stand in for the reader's.
     @Test
+    @Timeout(600)
     void runsTheReadersRaftUnderMaven() throws IOException, InterruptedException {
         learn("new");
         learn("solution", "segments", "replicated-log", "--take");
@@ -77,6 +79,7 @@ final class WalkTest extends Walk {
 
     // A project that lacks a class would end the check with 2, by a compiler error.
     @Test
+    @Timeout(600)
     void leavesTheMainRoadAnywhere() throws IOException, InterruptedException {
         learn("new");
         for (String stage :
@@ -117,6 +120,7 @@ final class WalkTest extends Walk {
 
     // MyRaft is the starter in this project, so only guided Raft can elect a leader.
     @Test
+    @Timeout(600)
     void takesGuidedRaftToTheCluster() throws IOException, InterruptedException {
         learn("new");
         for (String stage : List.of("8a", "8b", "8c", "8d", "8e", "8f", "8g")) {
