@@ -32,7 +32,7 @@ jobs:
           - pages
           - course-kubernetes
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 240 # more than the backstop of the longest test, which names the test
     steps:
       - uses: actions/checkout@v4
         with:
