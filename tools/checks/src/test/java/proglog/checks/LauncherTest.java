@@ -162,7 +162,7 @@ final class LauncherTest {
     void buildsNoChapterForTheHelpOfTheTests() throws IOException, InterruptedException {
         Files.createFile(tree.resolve("ch03-storage/pom.xml"));
 
-        proglog(withJdk(), "test", "--help");
+        proglog(withJdk(), "test", "--all", "ch03", "--help");
 
         assertThat(mavenCalls())
                 .singleElement()
