@@ -11,13 +11,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import proglog.bench.AckCounter;
 import proglog.bench.Await;
 import proglog.bench.etcd.v3.KVGrpc;
 import proglog.bench.etcd.v3.PutRequest;
@@ -31,7 +30,7 @@ import proglog.bench.etcd.v3.TxnResponse;
 final class EtcdLog implements ComparedSystem {
 
     private static final int PUTS = 128; // the server rejects larger transactions
-    private static final int TRANSACTIONS_IN_FLIGHT = 64;
+    private static final AppendWindow WINDOW = new AppendWindow(64, PUTS, Await.TIMEOUT);
     private static final int PAGE = 10_000;
 
     private static final ByteString END = ByteString.copyFrom(new byte[] {1});
@@ -80,18 +79,19 @@ final class EtcdLog implements ComparedSystem {
     public double batchedRate(Supplier<byte[]> values, Duration time)
             throws IOException, InterruptedException {
         KVGrpc.KVFutureStub calls = KVGrpc.newFutureStub(cluster.leader().channel());
-        Semaphore room = new Semaphore(TRANSACTIONS_IN_FLIGHT);
-        AckCounter acks = new AckCounter();
-        long end = System.nanoTime() + time.toNanos();
-        do {
-            room.acquire();
+        return WINDOW.rate(() -> sending(calls, transaction(values)), time);
+    }
+
+    private static AppendWindow.Append<TxnResponse> sending(
+            KVGrpc.KVFutureStub calls, TxnRequest transaction) {
+        return () -> {
+            Answer answer = new Answer(new CompletableFuture<>());
             Futures.addCallback(
-                    calls.txn(transaction(values)),
-                    new Answer(acks, room),
+                    calls.withDeadlineAfter(Await.TIMEOUT).txn(transaction),
+                    answer,
                     MoreExecutors.directExecutor());
-        } while (System.nanoTime() - end < 0);
-        room.acquire(TRANSACTIONS_IN_FLIGHT);
-        return acks.rate();
+            return answer.result();
+        };
     }
 
     private TxnRequest transaction(Supplier<byte[]> values) {
@@ -107,18 +107,17 @@ final class EtcdLog implements ComparedSystem {
         return PutRequest.newBuilder().setKey(key(next.getAndIncrement())).setValue(value).build();
     }
 
-    private record Answer(AckCounter acks, Semaphore room) implements FutureCallback<TxnResponse> {
+    private record Answer(CompletableFuture<TxnResponse> result)
+            implements FutureCallback<TxnResponse> {
 
         @Override
-        public void onSuccess(@Nullable TxnResponse unused) {
-            acks.done(PUTS, null);
-            room.release();
+        public void onSuccess(@Nullable TxnResponse response) {
+            result.complete(response);
         }
 
         @Override
         public void onFailure(Throwable failure) {
-            acks.done(0, failure);
-            room.release();
+            result.completeExceptionally(failure);
         }
     }
 

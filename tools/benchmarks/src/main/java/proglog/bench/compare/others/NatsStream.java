@@ -7,20 +7,19 @@ import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamOptions;
 import io.nats.client.StreamContext;
 import io.nats.client.api.OrderedConsumerConfiguration;
+import io.nats.client.api.PublishAck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import proglog.bench.AckCounter;
 import proglog.bench.Await;
 
 /// A stream of NATS JetStream on three nodes.
 final class NatsStream implements ComparedSystem {
 
-    private static final int IN_FLIGHT = 4_096;
+    private static final AppendWindow WINDOW = new AppendWindow(4_096, 1, Await.TIMEOUT);
 
     // Also the time to detect a failed leader.
     private static final Duration TRY = Duration.ofMillis(500);
@@ -103,20 +102,12 @@ final class NatsStream implements ComparedSystem {
     @Override
     public double batchedRate(Supplier<byte[]> values, Duration time)
             throws IOException, InterruptedException {
-        Semaphore room = new Semaphore(IN_FLIGHT);
-        AckCounter acks = new AckCounter();
-        long end = System.nanoTime() + time.toNanos();
-        do {
-            room.acquire();
-            var _ =
-                    stream.publishAsync(NatsCluster.STREAM, values.get())
-                            .whenComplete((_, failure) -> {
-                                acks.done(1, failure);
-                                room.release();
-                            });
-        } while (System.nanoTime() - end < 0);
-        room.acquire(IN_FLIGHT);
-        return acks.rate();
+        return WINDOW.rate(() -> publishing(values.get()), time);
+    }
+
+    // The client fails a publish after five seconds, its interval of cleaning up requests.
+    private AppendWindow.Append<PublishAck> publishing(byte[] value) {
+        return () -> stream.publishAsync(NatsCluster.STREAM, value);
     }
 
     @Override
