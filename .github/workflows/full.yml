@@ -28,6 +28,7 @@ jobs:
           - fuzzing
           - reproducible
           - course-proof
+          - course-walk
           - course-exam
           - pages
           - course-kubernetes
