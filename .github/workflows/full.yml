@@ -15,6 +15,7 @@ jobs:
       matrix:
         step: # those that have passed in docs/development/checks.md
           - slow-tests
+          - benchmarks
           - kubernetes
           - kafka-oracle
           - torture-upgrade
