@@ -18,6 +18,7 @@ jobs:
           - benchmarks
           - kubernetes
           - kafka-oracle
+          - kafka-suites
           - torture-upgrade
           - torture-five-nodes
           - torture-idle
