@@ -61,17 +61,25 @@ final class SoakTest {
     }
 
     private void live(SegmentedLog log, Deadline end, long seedOfLife) throws InterruptedException {
-        List<Background<Long>> all = new ArrayList<>();
+        List<Background<Long>> busy = new ArrayList<>();
         for (int i = 0; i < WRITERS; i++) {
             RandomGenerator random =
                     RandomGeneratorFactory.getDefault().create(seedOfLife * 31 + i);
-            all.add(Background.start(() -> write(log, end, random)));
-            all.add(Background.start(() -> readAnywhere(log, end, random)));
+            busy.add(Background.start(() -> write(log, end, random)));
+            busy.add(Background.start(() -> readAnywhere(log, end, random)));
         }
+        List<Background<Long>> followers = new ArrayList<>();
         for (int i = 0; i < FOLLOWERS; i++) {
-            all.add(Background.start(() -> follow(log, end)));
+            followers.add(Background.start(() -> follow(log, end)));
         }
-        for (Background<Long> one : all) {
+        await(busy);
+        // A follower that read the writers' last record before `end` waits for another.
+        var _ = log.append(List.of(checked(1)));
+        await(followers);
+    }
+
+    private static void await(List<Background<Long>> threads) throws InterruptedException {
+        for (Background<Long> one : threads) {
             one.result(ONE_LIFE.multipliedBy(4));
         }
     }
