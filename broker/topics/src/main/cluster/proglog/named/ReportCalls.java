@@ -118,8 +118,14 @@ final class ReportCalls {
                 .exceptionally(failure -> new Response(Optional.empty(), status(failure)));
     }
 
+    // Until the default log has told this node a voter's name, the voter's address stands in for
+    // the name. A report stored under that address would later look like one of a vanished node.
     private CompletableFuture<NodeReport> report(
             ClusterNode node, ReportRequest request, Duration timeout) {
+        if (node.name().equals(node.raftAddress()) && node.rpcAddress().isEmpty()) {
+            return CompletableFuture.failedFuture(
+                    Status.UNAVAILABLE.withDescription("its name is unknown").asRuntimeException());
+        }
         return node.name().equals(self)
                 ? CompletableFuture.completedFuture(request).thenApply(own)
                 : call(node, timeout, (stub, response) -> stub.report(request, response));

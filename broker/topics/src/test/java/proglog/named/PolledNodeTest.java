@@ -33,6 +33,8 @@ final class PolledNodeTest {
     @AutoClose private static PeerNetwork network;
 
     @AutoClose private PeerNetwork group;
+    private final String address = "127.0.0.1:" + network.address().getPort();
+    private volatile ClusterNode voter = new ClusterNode("b", address, address);
     private final AtomicInteger requests = new AtomicInteger();
     private volatile Consumer<StreamObserver<NodeReport>> response =
             responseWith(NodeReport.newBuilder());
@@ -65,18 +67,20 @@ final class PolledNodeTest {
 
     // Returns when `b` has reported.
     private NodeStatuses statuses(Duration patience) {
-        String address = "127.0.0.1:" + network.address().getPort();
+        NodeStatuses statuses = unpolled(patience);
+        pollUntil(statuses, () -> statuses.of("b").isPresent());
+        return statuses;
+    }
+
+    private NodeStatuses unpolled(Duration patience) {
         var cluster =
                 (Consensus<?>)
                         Proxy.newProxyInstance(
                                 Consensus.class.getClassLoader(),
                                 new Class<?>[] {Consensus.class},
-                                (_, _, _) -> List.of(new ClusterNode("b", address, address)));
-        var statuses =
-                new NodeStatuses(
-                        "a", cluster, group, patience, _ -> NodeReport.getDefaultInstance());
-        pollUntil(statuses, () -> statuses.of("b").isPresent());
-        return statuses;
+                                (_, _, _) -> List.of(voter));
+        return new NodeStatuses(
+                "a", cluster, group, patience, _ -> NodeReport.getDefaultInstance());
     }
 
     private static void pollUntil(NodeStatuses statuses, BooleanSupplier condition) {
@@ -116,6 +120,21 @@ final class PolledNodeTest {
 
         assertThat(statuses.format("down")).contains(2);
         assertThat(statuses.formats()).as("of the voters only").isEqualTo(Map.of("b", 3));
+    }
+
+    // A revocation waits for each node that was ever heard.
+    @Test
+    void aVoterIsNotRememberedUnderTheAddressThatStoodInForItsName() {
+        response = responseWith(NodeReport.newBuilder().setZone("east"));
+        voter = new ClusterNode(address, address, "");
+        NodeStatuses statuses = unpolled(Duration.ofHours(1));
+        assertThat(statuses.askAll()).containsOnlyKeys(address);
+
+        voter = new ClusterNode("b", address, address);
+        pollUntil(statuses, () -> statuses.of("b").isPresent());
+
+        assertThat(statuses.lastHeard()).containsOnlyKeys("b");
+        assertThat(statuses.zones()).containsOnlyKeys("b");
     }
 
     // A long report takes a while to store, so the test looks at the statuses meanwhile.
