@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /// A class of tests, as it was compiled. Immutable.
 ///
-/// @param tags those of the class and of its methods
+/// @param tags those of the class and of its methods, also the inherited methods
 /// @param isExternal whether all of its tests need more than a JDK
 record TestClass(Module module, String name, Set<String> tags, boolean isExternal) {
 
@@ -42,19 +42,22 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
         if (!Files.isDirectory(classes)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.walk(classes)) {
+        try (Stream<Path> files = Files.walk(classes);
+                Superclasses parents = new Superclasses(module)) {
             return files.filter(file -> file.toString().endsWith("Test.class"))
                     .filter(file -> !file.getFileName().toString().contains("$"))
                     .sorted()
-                    .flatMap(
-                            file -> read(module, classes.relativize(file), file, withSlow).stream())
+                    .flatMap(file ->
+                            read(module, classes.relativize(file), file, parents, withSlow)
+                                    .stream())
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Optional<TestClass> read(Module module, Path name, Path file, boolean withSlow) {
+    private static Optional<TestClass> read(
+            Module module, Path name, Path file, Superclasses parents, boolean withSlow) {
         try {
             ClassModel model = ClassFile.of().parse(file);
             if (model.flags().has(AccessFlag.ABSTRACT)) {
@@ -62,7 +65,7 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
             }
             Set<String> ofClass = tags(model);
             Set<String> all = new HashSet<>(ofClass);
-            for (MethodModel method : model.methods()) {
+            for (MethodModel method : parents.methods(model)) {
                 if (withSlow || !tags(method).contains("slow")) {
                     all.addAll(tags(method));
                 }
