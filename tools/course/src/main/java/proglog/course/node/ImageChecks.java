@@ -57,6 +57,8 @@ public abstract class ImageChecks {
     /// Only Maven and IDEs run this check, which takes a minute.
     @Test
     @Tag("slow")
+    @Tag("cluster")
+    @Tag("minutes")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void threeContainersSurviveNewAddressesAndALostDisk(@TempDir Path certs) throws IOException {
         Image.requireDocker();
