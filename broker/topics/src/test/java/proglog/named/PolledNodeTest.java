@@ -33,8 +33,7 @@ final class PolledNodeTest {
     @AutoClose private static PeerNetwork network;
 
     @AutoClose private PeerNetwork group;
-    private final String address = "127.0.0.1:" + network.address().getPort();
-    private volatile ClusterNode voter = new ClusterNode("b", address, address);
+    private volatile ClusterNode voter = new ClusterNode("b", address(), address());
     private final AtomicInteger requests = new AtomicInteger();
     private volatile Consumer<StreamObserver<NodeReport>> response =
             responseWith(NodeReport.newBuilder());
@@ -55,6 +54,10 @@ final class PolledNodeTest {
                         response.accept(reply);
                     }
                 });
+    }
+
+    private static String address() {
+        return "127.0.0.1:" + network.address().getPort();
     }
 
     private static Consumer<StreamObserver<NodeReport>> responseWith(NodeReport.Builder fields) {
@@ -126,11 +129,11 @@ final class PolledNodeTest {
     @Test
     void aVoterIsNotRememberedUnderTheAddressThatStoodInForItsName() {
         response = responseWith(NodeReport.newBuilder().setZone("east"));
-        voter = new ClusterNode(address, address, "");
+        voter = new ClusterNode(address(), address(), "");
         NodeStatuses statuses = unpolled(Duration.ofHours(1));
-        assertThat(statuses.askAll()).containsOnlyKeys(address);
+        assertThat(statuses.askAll()).containsOnlyKeys(address());
 
-        voter = new ClusterNode("b", address, address);
+        voter = new ClusterNode("b", address(), address());
         pollUntil(statuses, () -> statuses.of("b").isPresent());
 
         assertThat(statuses.lastHeard()).containsOnlyKeys("b");
