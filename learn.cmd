@@ -9,7 +9,7 @@ for /f "usebackq delims=" %%j in (`call "%ROOT%\proglog.cmd" jdk`) do set "JAVA_
 if not defined JAVA_HOME_FOUND exit /b 3
 set "JAVA_HOME=%JAVA_HOME_FOUND%"
 
-set "SOURCES=%ROOT%\tools\workbook\src\main\java"
+set "SOURCES=%ROOT%\course\workbook\src\main\java"
 set "CLASSES=%ROOT%\target\learn"
 call :is_compiled || call :compile || exit /b 4
 

@@ -59,10 +59,10 @@
     <module>tools/benchmarks</module>
     <module>tools/deploy-tests</module>
     <module>tools/kafka-tests</module>
-    <module>tools/course</module>
-    <module>tools/course/answers</module>
-    <module>tools/exam</module>
-    <module>tools/workbook</module>
+    <module>course/stages</module>
+    <module>course/stages/answers</module>
+    <module>course/exam</module>
+    <module>course/workbook</module>
     <module>tools/suite</module>
     <module>tools/checks</module>
   </modules>
@@ -1101,7 +1101,7 @@
               <!-- This jar has SkipInDiscovery. If it is not built, each of PIT's processes begins by running all its
                    tests. The jar also has a logback-test.xml, which a flag below overrules. -->
               <additionalClasspathElements>
-                <element>${maven.multiModuleProjectDirectory}/tools/course/target/course-${project.version}.jar</element>
+                <element>${maven.multiModuleProjectDirectory}/course/stages/target/course-${project.version}.jar</element>
               </additionalClasspathElements>
               <!-- A test that hangs because of a mutant has failed after ten seconds; what does not even heed an
                    interrupt ends with its process. PIT drops files of flags, so these repeat a part of test.flags. -->

@@ -193,7 +193,7 @@ if errorlevel 1 (
     exit /b 4
 )
 set "PROGLOG_HOME=%ROOT%"
-"%JAVA_HOME%\bin\java.exe" -cp "tools\suite\target\classes;tools\workbook\target\classes" proglog.suite.Main %REST%
+"%JAVA_HOME%\bin\java.exe" -cp "tools\suite\target\classes;course\workbook\target\classes" proglog.suite.Main %REST%
 exit /b %ERRORLEVEL%
 
 :start

@@ -91,7 +91,7 @@ export const groups = [
       'broker/README.md',
       'ch10-deploy/src/main/cli/README.md',
       '.github/CONTRIBUTING.md',
-      'tools/workbook/README.md',
+      'course/workbook/README.md',
       'ch10-deploy/THIRD-PARTY.md',
     ],
   },

@@ -26,7 +26,7 @@ record Answers(Course course) {
 
     /// The folder that a new project is a copy of.
     Path starterFolder() {
-        return course.root().resolve("tools/course/starter");
+        return course.root().resolve("course/stages/starter");
     }
 
     /// The sources of a new project that holds only `stages`.

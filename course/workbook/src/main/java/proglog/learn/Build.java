@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param out where the reader is told, since this takes minutes the first time
 record Build(Path root, PrintStream out) {
 
-    private static final String OURS = "tools/workbook";
+    private static final String OURS = "course/workbook";
 
     /// Makes sure that the tests of `chapter` can be run.
     void ensure(Chapter chapter) {

@@ -41,17 +41,13 @@ public record ClassPath(List<Path> entries) {
     /// As [#built], but our modules' jars are replaced by the folders they were made from: a jar
     /// may be older.
     static ClassPath of(Path module) {
-        Path parent = module.toAbsolutePath().resolve("..").normalize();
-        Path root = parent.endsWith("tools") ? parent.resolve("..").normalize() : parent;
         return new ClassPath(
-                built(module).entries.stream()
-                        .map(entry -> unpacked(root, entry))
-                        .distinct()
-                        .toList());
+                built(module).entries.stream().map(ClassPath::unpacked).distinct().toList());
     }
 
-    private static Path unpacked(Path root, Path entry) {
-        if (!entry.startsWith(root) || !entry.toString().endsWith(".jar")) {
+    // The jar of a library lies in a directory that is named for its version.
+    private static Path unpacked(Path entry) {
+        if (!entry.resolveSibling("").endsWith("target") || !entry.toString().endsWith(".jar")) {
             return entry;
         }
         return entry.resolveSibling(

@@ -19,7 +19,7 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// The one dependency of a reader's project: the module `tools/course` and all that it needs.
+/// The one dependency of a reader's project: the module `course/stages` and all that it needs.
 /// Immutable.
 ///
 /// For Maven and IDEs, [#install] puts our classes into the local Maven repository, with a POM that
@@ -40,7 +40,7 @@ record CourseLibrary(
         boolean isNew) {
 
     /// The module, from the root.
-    static final String MODULE = "tools/course";
+    static final String MODULE = "course/stages";
 
     private static final String GROUP = "dev.proglog.course";
     private static final String ARTIFACT = "course";

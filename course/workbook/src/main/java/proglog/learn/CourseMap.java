@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The map of the course, from `tools/course/map.txt`: which way each stage is on, how long it
+/// The map of the course, from `course/stages/map.txt`: which way each stage is on, how long it
 /// takes, and which stages it needs. Immutable.
 ///
 /// A way is the main road, what the full road adds to the main road, or a side trip. The order of
@@ -18,7 +18,7 @@ record CourseMap(List<Stage> stages, Map<String, Place> places) {
     static final String MAIN = "main road";
     static final String FULL = "full road";
 
-    static final String FILE = "tools/course/map.txt";
+    static final String FILE = "course/stages/map.txt";
     private static final String TRIP = "side trip: ";
     private static final Pattern PLACE =
             Pattern.compile(

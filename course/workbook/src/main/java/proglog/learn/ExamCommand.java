@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/// `./learn exam`: builds the module `tools/exam`, compiles the programs that it compares, and runs
+/// `./learn exam`: builds the module `course/exam`, compiles the programs that it compares, and runs
 /// it in a process of its own. Another process, on the reader's classes, counts the rungs.
 record ExamCommand(Project project, PrintStream out) {
 
@@ -44,7 +44,7 @@ record ExamCommand(Project project, PrintStream out) {
     private static final Set<String> SWITCHES = Set.of("--quick", "--no-score", "--second");
     private static final String NODE = ProjectFiles.JAVA + "mylog/node/Node.java";
     private static final String SECURE_NODE = ProjectFiles.JAVA + "mylog/node/SecureNode.java";
-    private static final String MODULE = "tools/exam";
+    private static final String MODULE = "course/exam";
     private static final int INCOMPLETE = 3; // the exit code of a scorecard that lacks a line
     private static final int SEEDS = 100_000;
     private static final int EXIT_SECONDS = 30;

@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
 record Fingerprints(Map<String, Set<String>> byFile) {
 
     /// Where those of all released starters are, from the project's root.
-    static final String RELEASED = "tools/workbook/released-starters.txt";
+    static final String RELEASED = "course/workbook/released-starters.txt";
 
     private static final String HEADING =
             "# Generated. With these hashes, ./learn tells the starters' code from a reader's.\n";

@@ -23,7 +23,7 @@ final class LibraryBuild {
     private static final int MOST_THREADS = 4;
     // Generated code compiles about so many times quicker than other code of its length.
     private static final int GENERATED = 4;
-    private static final String RUNNER = "tools/workbook/src/main/java/proglog/learn/runner";
+    private static final String RUNNER = "course/workbook/src/main/java/proglog/learn/runner";
     // This engine compiles the messages of SOFAJRaft again; its POM says why.
     private static final String JRAFT = "ch08-engine-jraft";
 
@@ -50,7 +50,7 @@ final class LibraryBuild {
     /// The library, which is built if it is missing or older than its sources.
     CourseLibrary library() {
         List<Path> inputs = new ArrayList<>(paths(ofMaven, "target/built"));
-        Path workbook = root.resolve("tools/workbook");
+        Path workbook = root.resolve("course/workbook");
         if (others.isEmpty() && new Build(root, out).isFresh(workbook)) {
             ClassPath resolved = ClassPath.built(root.resolve(CourseLibrary.MODULE));
             return library(
@@ -146,7 +146,7 @@ final class LibraryBuild {
     private void compile(ProjectFiles generated, ClassPath below, Path classes) {
         Path written = generated.writeTo(Folders.emptied(target.resolve("sources")));
         List<Path> folders = new ArrayList<>(List.of(written.resolve(Protoc.FOLDER)));
-        folders.add(root.resolve("tools/workbook/src/main/java"));
+        folders.add(root.resolve("course/workbook/src/main/java"));
         SequencedMap<String, String> texts = new LinkedHashMap<>(generated.texts());
         for (Path main : paths(others, "src/main")) {
             folders.addAll(Folders.list(main));

@@ -63,7 +63,7 @@ public final class Main {
               break 3              plant a bug for you to find; `break 3 over` removes the bug
               cluster [command]    run Proglog on your classes: up (default), status, kill 1, down, ...
 
-            For authors (tools/workbook/README.md)
+            For authors (course/workbook/README.md)
               prove [3]            verify that starters fail, answers pass and mistakes are caught;
                                    it takes chapters, stages, tasks and names of mistakes
               prove --answers 3    verify only that the right answers of the stages pass

@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A classic mistake in a stage's answer: a file in `tools/course/mistakes`, whose form the
+/// A classic mistake in a stage's answer: a file in `course/stages/mistakes`, whose form the
 /// workbook's README has. Immutable.
 ///
 /// @param name `3b-forgets-the-sync`
 record Mistake(String name, String text) {
 
-    static final String FOLDER = "tools/course/mistakes";
+    static final String FOLDER = "course/stages/mistakes";
 
     private static final Pattern RULE = Pattern.compile("(?m)^rule: (.+)$");
     private static final Pattern SAYS = Pattern.compile("(?m)^says: (.+)$");

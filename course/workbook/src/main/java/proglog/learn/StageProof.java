@@ -53,7 +53,7 @@ public final class StageProof {
 
     /// What is not as it should be with the stages of a chapter; nothing if all is well.
     ///
-    /// @param root the project, in which `tools/course` is built
+    /// @param root the project, in which `course/stages` is built
     public static List<String> of(Path root, int number) {
         return of(root, number, true);
     }

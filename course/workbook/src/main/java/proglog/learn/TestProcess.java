@@ -37,7 +37,7 @@ record TestProcess(
                 root,
                 chapter.folder(),
                 new TestSettings(root, chapter.folder()).flags(),
-                classPath.and(ClassPath.of(root.resolve("tools/workbook"))),
+                classPath.and(ClassPath.of(root.resolve("course/workbook"))),
                 notes,
                 patience);
     }

@@ -40,7 +40,7 @@ final class RoadTest {
     @BeforeEach
     void begin() throws IOException {
         toy = ToyStages.in(root);
-        toy.write("tools/course/map.txt", MAP);
+        toy.write("course/stages/map.txt", MAP);
         toy.write("ch08-raft/pom.xml", "");
         toy.write("ch08-raft/guided/README.md", "### Stage vote: vote\n");
         toy.write("ch08-raft/README.md", "### Stage machine: apply\n");
@@ -271,7 +271,7 @@ final class RoadTest {
     }
 
     private void addTheLastPart() throws IOException {
-        toy.write("tools/course/map.txt", MAP + "main road\n11a topics  30  needs 8r\n");
+        toy.write("course/stages/map.txt", MAP + "main road\n11a topics  30  needs 8r\n");
         toy.write(
                 "broker/lesson/README.md", "# The last part: a broker\n### Stage topics: split\n");
         toy.write("broker/lesson/answer/mylog/broker/Main.java", "");

@@ -40,7 +40,7 @@ final class StagesTest {
             throws IOException {
         String lesson = toy.read("ch03-toy/README.md");
         toy.write("ch03-toy/README.md", lesson.replace("<!-- writes: Extra.java -->", ""));
-        toy.write("tools/course/map.txt", "3a sum 1\n3b extra-sum 1\n3c image 1\n3d pods 1\n");
+        toy.write("course/stages/map.txt", "3a sum 1\n3b extra-sum 1\n3c image 1\n3d pods 1\n");
         toy.learn("solution", "3a", "--take");
         toy.write(PROJECT + SUM, ToyStages.type("Sum", 5));
 
@@ -49,7 +49,7 @@ final class StagesTest {
                 .contains("changed for stage extra-sum", "./learn hint extra-sum");
         assertThat(toy.learn()).contains("next: stage extra-sum");
 
-        toy.write("tools/course/mistakes/3a-five.txt", "");
+        toy.write("course/stages/mistakes/3a-five.txt", "");
         assertThat(toy.learn("check"))
                 .contains("stricter since stage sum was green", "./learn hint sum");
     }
@@ -100,7 +100,7 @@ final class StagesTest {
     @Test
     void countsNoNewCheckOfAStageForThePartThatWasSplitOff() throws IOException {
         toy.write(
-                "tools/course/map.txt",
+                "course/stages/map.txt",
                 "3a sum 1\n3b extra-sum 1 from 3a\n3c image 1\n3d pods 1\n");
         Files.delete(root.resolve(PROJECT + "src/test/java/mylog/toy/Stage3bTest.java"));
         toy.write(PROJECT + SUM, ToyStages.type("Sum", 4));
@@ -145,9 +145,9 @@ final class StagesTest {
     @Test
     void provesOnlyTheNamedMistakesAndReportsAGreenOne() throws IOException {
         String mistake = "says: expected\nin: Sum.java\n<<<<\n4\n====\n%s\n>>>>\n";
-        toy.write("tools/course/mistakes/3a-five.txt", mistake.formatted("5"));
-        toy.write("tools/course/mistakes/3a-four.txt", mistake.formatted("2 + 2"));
-        toy.write("tools/course/mistakes/3a-other.txt", mistake.formatted("{"));
+        toy.write("course/stages/mistakes/3a-five.txt", mistake.formatted("5"));
+        toy.write("course/stages/mistakes/3a-four.txt", mistake.formatted("2 + 2"));
+        toy.write("course/stages/mistakes/3a-other.txt", mistake.formatted("{"));
 
         assertThat(toy.learn("prove", "3a-five", "3a-four"))
                 .isEqualTo(
@@ -166,7 +166,7 @@ final class StagesTest {
                 "ch03-toy/README.md",
                 lesson.replace("Dockerfile -->", "Dockerfile -->\n\n" + prose));
         toy.write(
-                "tools/course/mistakes/3c-has-no-java.txt",
+                "course/stages/mistakes/3c-has-no-java.txt",
                 "says: has no Java\n"
                         + quote
                         + "in: Dockerfile\n<<<<\njava\n====\nscratch\n>>>>\n");
@@ -196,7 +196,7 @@ final class StagesTest {
                 "package mylog.toy; class Extra { static int value() { return Sum.value(); } }");
         assertThat(toy.learn("prove", "3b")).startsWith("0\n");
 
-        toy.write("tools/course/map.txt", "3a sum 1\n3b extra-sum 1\n3c image 1\n3d pods 1\n");
+        toy.write("course/stages/map.txt", "3a sum 1\n3b extra-sum 1\n3c image 1\n3d pods 1\n");
 
         assertThat(toy.learn("prove", "3b"))
                 .startsWith("1\nthe answer with only what the map says");

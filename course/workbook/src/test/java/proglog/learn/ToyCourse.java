@@ -106,9 +106,9 @@ final class ToyCourse {
                 Map.of("proglog/toy/AddTest.java", add, "proglog/toy/TwiceTest.java", twice),
                 "test-classes");
         toy.isBuilt("ch03-toy");
-        toy.write("tools/workbook/pom.xml", "");
-        toy.write("tools/workbook/src/Nothing.java", "");
-        toy.isBuilt("tools/workbook");
+        toy.write("course/workbook/pom.xml", "");
+        toy.write("course/workbook/src/Nothing.java", "");
+        toy.isBuilt("course/workbook");
         return toy;
     }
 

@@ -39,14 +39,14 @@ final class ToyStages {
     static ToyCourse in(Path root) throws IOException {
         ToyCourse toy = ToyCourse.in(root);
         toy.write("ch03-toy/README.md", toy.read("ch03-toy/README.md") + LESSON);
-        toy.write("tools/course/pom.xml", "");
-        toy.write("tools/course/map.txt", MAP);
-        toy.write("tools/course/src/Nothing.java", "");
-        toy.isBuilt("tools/course");
+        toy.write("course/stages/pom.xml", "");
+        toy.write("course/stages/map.txt", MAP);
+        toy.write("course/stages/src/Nothing.java", "");
+        toy.isBuilt("course/stages");
         writeStarterAndAnswer(toy);
         writeTests(toy, root.resolve("docker"));
         new Answers(toy.course).starter().writeTo(root.resolve(PROJECT));
-        toy.write("tools/course/starter/pom.xml", "");
+        toy.write("course/stages/starter/pom.xml", "");
         for (String given :
                 List.of(
                         "pom.xml",
@@ -69,11 +69,11 @@ final class ToyStages {
     private static void writeStarterAndAnswer(ToyCourse toy) throws IOException {
         for (String name : new String[] {"Main", "Sum", "Extra"}) {
             String file = "mylog/toy/%s.java".formatted(name);
-            toy.write("tools/course/starter/src/main/java/" + file, type(name, 0));
+            toy.write("course/stages/starter/src/main/java/" + file, type(name, 0));
             toy.write("ch03-toy/answer/" + file, type(name, 4));
         }
-        toy.write("tools/course/starter/files/Dockerfile", "# yours\n");
-        toy.write("tools/course/starter/files/k8s/deployment.yaml", "# yours\n");
+        toy.write("course/stages/starter/files/Dockerfile", "# yours\n");
+        toy.write("course/stages/starter/files/k8s/deployment.yaml", "# yours\n");
         toy.write("ch03-toy/answer/files/Dockerfile", "FROM java\n");
         toy.write("ch03-toy/answer/files/k8s/set.yaml", "replicas: 3\n");
     }
@@ -114,7 +114,7 @@ final class ToyStages {
 
     private static void test(ToyCourse toy, String stage, String methods) throws IOException {
         toy.write(
-                "tools/course/starter/src/test/java/mylog/toy/Stage%sTest.java".formatted(stage),
+                "course/stages/starter/src/test/java/mylog/toy/Stage%sTest.java".formatted(stage),
                 """
                 package mylog.toy;
 

@@ -85,7 +85,7 @@ final class ArchitectureTest {
 
     // No module uses them, so they are not on the class path. A whole build makes them first.
     @ParameterizedTest
-    @ValueSource(strings = {"tools/course", "tools/torture"})
+    @ValueSource(strings = {"course/stages", "tools/torture"})
     void theOtherToolsHaveNoCycles(String module) {
         Path classes = Repository.enclosing().root().resolve(module, "target/classes");
         assumeTrue(Files.isDirectory(classes), module + " is not built");

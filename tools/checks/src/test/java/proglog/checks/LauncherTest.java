@@ -153,7 +153,7 @@ final class LauncherTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "-pl tools/workbook,tools/suite,tools/course/answers,ch03-storage -am"
+                        "-pl course/workbook,tools/suite,course/stages/answers,ch03-storage -am"
                                 + " package");
         assertThat(outcome.printed()).endsWith("<proglog.suite.Main>\n<--times>\n<ch03>\n");
     }
@@ -167,7 +167,7 @@ final class LauncherTest {
         assertThat(mavenCalls())
                 .singleElement()
                 .asString()
-                .contains("-pl tools/workbook,tools/suite -am package");
+                .contains("-pl course/workbook,tools/suite -am package");
     }
 
     @Test

@@ -27,13 +27,13 @@ final class ExamTest {
     @TempDir private Path reader;
 
     static List<String> mistakes() {
-        return Folders.list(ROOT.resolve("tools/exam/mistakes")).stream()
+        return Folders.list(ROOT.resolve("course/exam/mistakes")).stream()
                 .map(file -> String.valueOf(file.getFileName()))
                 .toList();
     }
 
     private static Mistake mistake(String file) {
-        return new Mistake(file, Chapter.read(ROOT.resolve("tools/exam/mistakes", file)));
+        return new Mistake(file, Chapter.read(ROOT.resolve("course/exam/mistakes", file)));
     }
 
     @ParameterizedTest

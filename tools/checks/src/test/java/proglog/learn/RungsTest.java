@@ -36,7 +36,7 @@ final class RungsTest {
                     new PrintStream(printed, true, UTF_8));
 
     static List<Path> shortcuts() {
-        return Folders.list(ROOT.resolve("tools/exam/shortcuts"));
+        return Folders.list(ROOT.resolve("course/exam/shortcuts"));
     }
 
     @Test

@@ -49,7 +49,7 @@ record Module(Path root, String path) {
     /// Whether it is what a reader of the course works with: a chapter, an engine, the broker, an
     /// example, or the stages' checks and answers.
     boolean isCourse() {
-        return path.matches("(ch\\d\\d-|broker/|examples/|tools/course).*");
+        return path.matches("(ch\\d\\d-|broker/|examples/|course/stages).*");
     }
 
     /// `ch03` and `kv` as well as the whole path.

@@ -29,7 +29,7 @@ final class OptionsTest {
 
     @Test
     void aStageIsTestedWithItsChapter() {
-        Module answers = new Module(Path.of("root"), "tools/course/answers");
+        Module answers = new Module(Path.of("root"), "course/stages/answers");
         TestClass stage = new TestClass(answers, "mylog.http.Stage1aTest", Set.of(), false);
 
         assertThat(answers.isCourse()).isTrue();

@@ -8,7 +8,7 @@
 /// ```
 ///
 /// `RungsTest` in `tools/checks` holds each [Rung] to its model answer, and tries the wrong ways to
-/// a low count that are in `tools/exam/shortcuts`.
+/// a low count that are in `course/exam/shortcuts`.
 @NullMarked
 package proglog.course.exam;
 

@@ -62,7 +62,7 @@ public abstract class ProtoChecks {
                         "log.proto lacks the method " + name + ", which the lesson takes as given.",
                         List.of(),
                         "Copy it and the given messages from"
-                                + " tools/course/starter/src/main/proto/log.proto.");
+                                + " course/stages/starter/src/main/proto/log.proto.");
             }
         }
     }
