@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The layers hold, and each rule about them has been seen to bite: on the packages in `broken`.
+@Tag("rule")
 final class ArchitectureTest {
 
     private static final Layers PROGLOG = new Layers("proglog");

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /// A chapter's core, its `src/main/java`, stays small enough to be read whole, and its pages lead
 /// to each file. A `package-info` does not count.
+@Tag("rule")
 final class CoresTest {
 
     record Limit(String chapter, int files, int lines) {}

@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The product's main code keeps the limit of `docs/development/style.md`.
+@Tag("rule")
 final class FileLengthTest {
 
     private static final int MAX_LINES = 400;

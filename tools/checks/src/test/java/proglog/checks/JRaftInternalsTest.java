@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The JRaft engine reaches into its libraries from one directory, and by one list.
+@Tag("rule")
 final class JRaftInternalsTest {
 
     private final Path main =

@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// PIT selects classes by name, and the directories of a broker's module share one package. So the
 /// module's POM lists the classes, and a new or renamed one must not drop out unnoticed.
+@Tag("rule")
 final class MutatedCoresTest {
 
     private static final Pattern LISTED = Pattern.compile("[>,]\\*\\.(\\w+)");

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What must hold for prose: links lead somewhere, and Java in a README is compiled Java.
+@Tag("rule")
 final class PagesTest {
 
     private final Repository repository = Repository.enclosing();

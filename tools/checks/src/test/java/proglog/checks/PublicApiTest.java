@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A program that was written against the last release compiles and runs with today's classes, and
 /// no type becomes public by accident.
+@Tag("rule")
 final class PublicApiTest {
 
     private static final Path RELEASED = Path.of("src/test/resources/released/public-api.txt");

@@ -13,6 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 ///
 /// The directories share a package, so the compiler cannot check that. This test reads sources,
 /// because class files do not show every use of a constant.
+@Tag("rule")
 final class SubjectsTest {
 
     /// @param upwards the uses against the order that are allowed; this set may only shrink

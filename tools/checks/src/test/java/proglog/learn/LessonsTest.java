@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A road reads as one text, which calls the stages by their names.
+@Tag("rule")
 final class LessonsTest {
 
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();

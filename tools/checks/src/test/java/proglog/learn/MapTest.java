@@ -7,9 +7,11 @@ import static proglog.learn.CourseMap.MAIN;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The map agrees with the lessons and with its picture, and each road is complete in itself.
+@Tag("rule")
 final class MapTest {
 
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();

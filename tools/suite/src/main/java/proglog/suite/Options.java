@@ -15,10 +15,11 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
             """
             Usage: ./proglog test [options] [chapter or test class ...]
 
-              ./proglog test             every chapter and example; needs a JDK and nothing else
+              ./proglog test             the rules, then every chapter and example; needs a JDK and nothing else
               ./proglog test ch03        one chapter, with the model answers of its stages (an example: kv)
               ./proglog test FrameTest   one class
 
+              --rules      only the formatter's check and the rules: structure, public API, pages
               --all        everything: what needs Docker, a browser, Node or root, and the project's own tools, too
               --rest       what --all has and ./proglog test has not
               --slow       tests that take minutes, too
@@ -31,6 +32,7 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
 
     /// Which modules take part, and with which of their tests.
     enum Scope {
+        RULES,
         COURSE,
         REST,
         ALL
@@ -47,6 +49,7 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
         while (!words.isEmpty()) {
             String word = words.removeFirst();
             switch (word) {
+                case "--rules" -> scope = Scope.RULES;
                 case "--all" -> scope = Scope.ALL;
                 case "--rest" -> scope = Scope.REST;
                 case "--slow" -> slow = SlowTests.INCLUDED;
@@ -84,7 +87,7 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
             return scope == Scope.COURSE && module.isCourse() ? Selection.PLAIN : Selection.ALL;
         }
         return switch (scope) {
-            case COURSE -> Selection.PLAIN;
+            case RULES, COURSE -> Selection.PLAIN;
             case REST -> module.isCourse() ? Selection.EXTERNAL : Selection.ALL;
             case ALL -> Selection.ALL;
         };
@@ -121,8 +124,8 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
     List<TestClass> choose(List<Module> modules) {
         if (names.isEmpty()) {
             return modules.stream()
-                    .filter(module -> scope != Scope.COURSE || module.isCourse())
                     .flatMap(module -> TestClass.of(module, withSlow()).stream())
+                    .filter(this::isInScope)
                     .filter(test -> selection(test.module()).takes(test))
                     .toList();
         }
@@ -144,5 +147,14 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
                     .forEach(chosen::add);
         }
         return chosen.stream().distinct().toList();
+    }
+
+    private boolean isInScope(TestClass test) {
+        return switch (scope) {
+            case RULES -> test.isRule();
+            case COURSE -> test.isRule() || test.module().isCourse();
+            case REST -> !test.isRule();
+            case ALL -> true;
+        };
     }
 }

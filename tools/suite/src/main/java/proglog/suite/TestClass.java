@@ -108,6 +108,11 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
         }
     }
 
+    /// Whether it checks the structure, the public API or the pages, which takes seconds.
+    boolean isRule() {
+        return tags.contains("rule");
+    }
+
     /// Whether it keeps the processes of a cluster busy for minutes.
     boolean isHeavy() {
         return tags.contains("cluster") && (tags.contains("minutes") || tags.contains("longest"));
