@@ -54,6 +54,22 @@ final class MarkdownFileTest {
                 .containsExactly("b.md", "d.png", "k.md#l");
     }
 
+    @Test
+    void namesItsHeadingsAsGitHubDoes() {
+        MarkdownFile page =
+                page(
+                        "# `./learn`, and [Task 1.1](a.md)",
+                        "## Limits",
+                        "```",
+                        "# a comment",
+                        "```",
+                        "### Limits",
+                        "| <a id=\"full\"></a>`Full` |");
+
+        assertThat(page.anchors())
+                .containsExactlyInAnyOrder("learn-and-task-11", "limits", "limits-1", "full");
+    }
+
     private static MarkdownFile page(String... lines) {
         return new MarkdownFile(Path.of("page.md"), List.of(lines));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,18 +20,26 @@ final class PagesTest {
     private final Repository repository = Repository.enclosing();
 
     @Test
-    void everyLinkWithinTheRepositoryLeadsToAFile() throws IOException {
+    void everyLinkWithinTheRepositoryLeadsToAFileAndItsHeading() throws IOException {
         List<String> broken = new ArrayList<>();
         for (MarkdownFile page : repository.pages()) {
             for (String link : page.links()) {
-                String file = link.replaceFirst("#.*", "");
-                if (!link.contains(":") && !Files.exists(page.path().resolveSibling(file))) {
+                if (!link.contains(":") && !leadsSomewhere(page, link)) {
                     broken.add(repository.name(page.path()) + " → " + link);
                 }
             }
         }
 
-        assertThat(broken).isEmpty();
+        assertThat(broken).as("links to a missing file or heading").isEmpty();
+    }
+
+    private static boolean leadsSomewhere(MarkdownFile page, String link) throws IOException {
+        String[] parts = link.split("#", 2);
+        Path file = parts[0].isEmpty() ? page.path() : page.path().resolveSibling(parts[0]);
+        return Files.exists(file)
+                && (parts.length == 1
+                        || !file.toString().endsWith(".md")
+                        || MarkdownFile.read(file).anchors().contains(parts[1]));
     }
 
     @Test
