@@ -91,6 +91,7 @@ export const groups = [
       'broker/README.md',
       'ch10-deploy/src/main/cli/README.md',
       '.github/CONTRIBUTING.md',
+      'course/README.md',
       'course/workbook/README.md',
       'ch10-deploy/THIRD-PARTY.md',
     ],
