@@ -13,12 +13,16 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: # those that have passed in docs/development/checks.md
+        step:
           - slow-tests
+          - console
+          - clients
           - benchmarks
+          - containers
           - kubernetes
           - kafka-oracle
           - kafka-suites
+          - torture-short
           - torture-upgrade
           - torture-five-nodes
           - torture-idle
@@ -29,10 +33,12 @@ jobs:
           - speed
           - fuzzing
           - reproducible
+          - course-tasks
           - course-proof
           - course-walk
           - course-exam
           - pages
+          - page-commands
           - course-kubernetes
     runs-on: ubuntu-latest
     timeout-minutes: 240 # more than the backstop of the longest test, which names the test

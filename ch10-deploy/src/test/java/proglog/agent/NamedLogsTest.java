@@ -492,6 +492,7 @@ final class NamedLogsTest {
 
     @Test
     @Tag("external")
+    @Tag("slow")
     void aBrowserChoosesALogAndSeesItsKeys() {
         root.logs()
                 .create("orders")
@@ -518,6 +519,7 @@ final class NamedLogsTest {
 
     @Test
     @Tag("external")
+    @Tag("slow")
     void theFirstPageShowsThePartitionsThatLackAReplica() throws IOException {
         try (Browser browser = Browser.start()) {
             browser.become(1280, 800, false);

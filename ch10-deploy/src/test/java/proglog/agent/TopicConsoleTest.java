@@ -130,6 +130,7 @@ final class TopicConsoleTest {
 
     @Test
     @Tag("external")
+    @Tag("slow")
     void aNodesCardCountsTheRecordsOfItsReplicas() {
         long records =
                 root.log().offsets().next()
@@ -273,6 +274,7 @@ final class TopicConsoleTest {
 
     @Test
     @Tag("external")
+    @Tag("slow")
     void theFirstPageRanksTopicsByRateAndGroupsByLag() throws Exception {
         NamedLog visits = root.logs().create("visits");
         visits.append(Collections.nCopies(9, Message.of("")));
@@ -308,6 +310,7 @@ final class TopicConsoleTest {
 
     @Test
     @Tag("external")
+    @Tag("slow")
     void everyViewSurvivesAReloadAndTheBackButton() {
         Browser browser = open("topics");
         browser.awaitText("#topics", "secret");
@@ -348,6 +351,7 @@ final class TopicConsoleTest {
 
     @Test
     @Tag("external")
+    @Tag("slow")
     void producesATombstoneAndShowsMarkupAsText() {
         NamedLog log = root.logs().create("notes");
         Browser browser = open("topics/notes/produce");
@@ -377,6 +381,7 @@ final class TopicConsoleTest {
 
     @Test
     @Tag("external")
+    @Tag("slow")
     void showsTheMembersAndTheLagOfAGroup() throws IOException {
         try (var consumer =
                 kafka.consumer(

@@ -18,6 +18,7 @@ import proglog.Bytes;
 
 /// The console of a cluster of three, in a real browser.
 @Tag("external")
+@Tag("slow")
 final class ConsoleBrowserTest {
 
     private static Browser browser;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("external")
 @Tag("cluster")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher is called as a shell script")
+@Tag("slow")
 final class ClientLibraryTest {
 
     // Each of them may clash with a library of the application.

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("minutes")
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launchers are called as shell scripts")
+@Tag("slow")
 final class ProjectTest {
 
     private static final Path ROOT = Repository.enclosing().root();

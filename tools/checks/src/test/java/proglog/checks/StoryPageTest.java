@@ -16,6 +16,7 @@ import proglog.console.Browser;
 /// The simulator's page in a browser. It leaves the picture of chapter 8 in `target/simulator.png`.
 @Tag("external")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher is called as a shell script")
+@Tag("slow")
 final class StoryPageTest {
 
     @Test

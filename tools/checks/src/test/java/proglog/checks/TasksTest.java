@@ -22,6 +22,7 @@ import proglog.learn.StageProof;
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("cluster")
 @Tag("minutes")
+@Tag("slow")
 final class TasksTest {
 
     private static final Path ROOT = Repository.enclosing().root();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the machines are network namespaces")
 @Tag("cluster")
 @Tag("minutes")
+@Tag("slow")
 final class ThreeMachinesTest {
 
     private static final Map<String, String> ADDRESSES =

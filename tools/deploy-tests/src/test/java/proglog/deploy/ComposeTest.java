@@ -34,6 +34,7 @@ import proglog.v1.Server;
 @NeedsEngine
 @Tag("cluster")
 @Tag("minutes")
+@Tag("slow")
 final class ComposeTest {
 
     private static final int SOME = 30;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.Network;
 import org.testcontainers.kafka.KafkaContainer;
@@ -17,6 +18,7 @@ import proglog.cli.FreePorts;
 
 /// The image in place of `apache/kafka`, as docs/dev.md shows it.
 @NeedsEngine
+@Tag("slow")
 final class DevImageTest {
 
     @Test

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsEngine
 @Tag("minutes")
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 final class DistributionTest {
 
     private static final String AS_PROGLOG =

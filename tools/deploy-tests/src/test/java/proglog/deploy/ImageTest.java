@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -32,6 +33,7 @@ import proglog.test.ProglogContainer;
 /// The image alone: what it is, and one node of it.
 @NeedsEngine
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 final class ImageTest {
 
     private static final long MAX_BYTES = 153_000_000; // the jars and Java's cache

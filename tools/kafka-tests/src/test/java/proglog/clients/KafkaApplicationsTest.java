@@ -33,6 +33,7 @@ import proglog.cli.FreePorts;
 @Tag("cluster")
 @Tag("minutes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class KafkaApplicationsTest {
 
     private static final String CHANGELOG = "wordcount-words-changelog";
@@ -253,7 +254,6 @@ final class KafkaApplicationsTest {
     }
 
     @Test
-    @Tag("slow")
     void connectKeepsItsConnectorsAndOffsetsThroughARestart() throws Exception {
         Path in = Files.writeString(directory.resolve("source.txt"), "1\n2\n3\n");
         Path out = Files.createFile(directory.resolve("sink.txt"));
@@ -276,7 +276,6 @@ final class KafkaApplicationsTest {
     }
 
     @Test
-    @Tag("slow")
     void mirrorMakerCopiesRecordsSettingsAndOffsetsFromKafkaAsTheManualSays() throws Exception {
         List<Integer> ports = FreePorts.row(2);
         String address = "127.0.0.1:" + ports.getFirst();

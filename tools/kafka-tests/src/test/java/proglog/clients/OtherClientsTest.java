@@ -44,6 +44,7 @@ import proglog.Background;
 @Tag("cluster")
 @Tag("minutes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class OtherClientsTest {
 
     private static final String PYTHON = "/usr/bin/python3"; // which has Debian's packages
@@ -151,7 +152,6 @@ final class OtherClientsTest {
     }
 
     @Test
-    @Tag("slow") // quick: KafkaPortTest, through the admin client that these tools use
     void kafkasAdminTools() throws Exception {
         run(PROGLOG, "log", "create", "admin");
         tool("pen\n", "ConsoleProducer", "--topic admin").result();

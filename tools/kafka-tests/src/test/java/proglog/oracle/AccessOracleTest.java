@@ -50,6 +50,7 @@ import proglog.clients.Program;
 /// needs a Kafka with an authorizer and a node with TLS, which [KafkaOracleTest] has not.
 @Tag("external")
 @Tag("seconds")
+@Tag("slow")
 final class AccessOracleTest {
 
     private static final long SEED =

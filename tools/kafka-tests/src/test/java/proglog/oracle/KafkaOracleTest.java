@@ -37,6 +37,7 @@ import proglog.oracle.Story.Finding;
 /// If Kafka cannot be downloaded, the test is skipped; with `REQUIRE_KAFKA_CLIENTS=true` it fails.
 @Tag("external")
 @Tag("seconds")
+@Tag("slow")
 final class KafkaOracleTest {
 
     private static final String SEEDS = System.getenv().getOrDefault("ORACLE_SEEDS", "1-18");

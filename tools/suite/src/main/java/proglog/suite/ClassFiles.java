@@ -2,9 +2,11 @@ package proglog.suite;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.MethodModel;
+import java.lang.classfile.attribute.NestMembersAttribute;
+import java.lang.classfile.constantpool.ClassEntry;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -12,12 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads the superclasses of a module's tests without loading them. For one thread.
-final class Superclasses implements AutoCloseable {
+/// Reads the types that a module's tests are made of, without loading them. For one thread.
+final class ClassFiles implements AutoCloseable {
 
     private final URLClassLoader files;
 
-    Superclasses(Module module) throws IOException {
+    ClassFiles(Module module) throws IOException {
         List<URL> entries = new ArrayList<>();
         for (Path entry : classPath(module)) {
             entries.add(entry.toUri().toURL());
@@ -32,18 +34,37 @@ final class Superclasses implements AutoCloseable {
                 : List.of();
     }
 
-    /// The methods of `type` and of its superclasses.
-    List<MethodModel> methods(ClassModel type) throws IOException {
-        List<MethodModel> all = new ArrayList<>(type.methods());
-        String parent = type.superclass().orElseThrow().asInternalName();
-        if (!parent.startsWith("java/")) {
-            try (InputStream file = files.getResourceAsStream(parent + ".class")) {
+    /// `type`, and the classes and interfaces from which it inherits tests and tags.
+    List<ClassModel> withSupertypes(ClassModel type) throws IOException {
+        List<ClassEntry> parents = new ArrayList<>(type.interfaces());
+        type.superclass().ifPresent(parents::add);
+        List<ClassModel> all = new ArrayList<>(List.of(type));
+        for (ClassModel parent : read(parents)) {
+            all.addAll(withSupertypes(parent));
+        }
+        return all;
+    }
+
+    /// The classes within `type`, which may be nested tests.
+    List<ClassModel> nested(ClassModel type) throws IOException {
+        return read(
+                type.findAttribute(Attributes.nestMembers())
+                        .map(NestMembersAttribute::nestMembers)
+                        .orElse(List.of()));
+    }
+
+    private List<ClassModel> read(List<ClassEntry> types) throws IOException {
+        List<ClassModel> found = new ArrayList<>();
+        for (ClassEntry type : types) {
+            String name = type.asInternalName() + ".class";
+            try (InputStream file =
+                    name.startsWith("java/") ? null : files.getResourceAsStream(name)) {
                 if (file != null) {
-                    all.addAll(methods(ClassFile.of().parse(file.readAllBytes())));
+                    found.add(ClassFile.of().parse(file.readAllBytes()));
                 }
             }
         }
-        return all;
+        return found;
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import proglog.learn.ClassPath;
 import proglog.learn.TestSettings;
@@ -15,6 +16,7 @@ import proglog.learn.TestSettings;
 record Module(Path root, String path) {
 
     private static final Pattern DECLARED = Pattern.compile("<module>([^<]+)</module>");
+    private static final Pattern TEST_SOURCES = Pattern.compile("<testSourceDirectory>([^<]+)<");
 
     /// All that the root's `pom.xml` names before its profiles, in its order.
     static List<Module> all(Path root) {
@@ -27,6 +29,13 @@ record Module(Path root, String path) {
 
     TestSettings settings() {
         return new TestSettings(root, folder());
+    }
+
+    /// The directory of its tests' sources, from the root.
+    String testSources() {
+        Matcher named = TEST_SOURCES.matcher(read(folder().resolve("pom.xml")));
+        Path sources = Path.of(path, named.find() ? named.group(1) : "src/test/java");
+        return sources.normalize().toString().replace('\\', '/');
     }
 
     /// What its tests run on.

@@ -8,8 +8,15 @@ import java.util.Optional;
 /// What `./proglog test` was asked for. Immutable.
 ///
 /// @param names modules and classes; none means all that `scope` has
+/// @param step of `.ci/full`, if only its slow tests are to run
 /// @param jobs how many JVMs run side by side
-record Options(Scope scope, List<String> names, SlowTests slow, boolean withTimes, int jobs) {
+record Options(
+        Scope scope,
+        List<String> names,
+        Optional<String> step,
+        SlowTests slow,
+        boolean withTimes,
+        int jobs) {
 
     static final String USAGE =
             """
@@ -20,10 +27,11 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
               ./proglog test FrameTest   one class
 
               --rules      only the formatter's check and the rules: structure, public API, pages
-              --all        everything: what needs Docker, a browser, Node or root, and the project's own tools, too
+              --all        everything that is not slow: what needs Node or root, and the project's own tools, too
               --rest       what --all has and ./proglog test has not
-              --slow       tests that take minutes, too
+              --slow       tests that take minutes, or start containers or a browser, too
               --only-slow  only the tests that --slow adds
+              --step <s>   only the slow tests of that step of .ci/full
               --times      print where the time went: by module, and the slowest classes
               --jobs <n>   how many JVMs run side by side (default: one or two more than there are processors)
 
@@ -44,6 +52,7 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
         SlowTests slow = SlowTests.EXCLUDED;
         boolean withTimes = false;
         Optional<Integer> jobs = Optional.empty();
+        Optional<String> step = Optional.empty();
         List<String> names = new ArrayList<>();
         List<String> words = new ArrayList<>(Arrays.asList(args));
         while (!words.isEmpty()) {
@@ -54,6 +63,11 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
                 case "--rest" -> scope = Scope.REST;
                 case "--slow" -> slow = SlowTests.INCLUDED;
                 case "--only-slow" -> slow = SlowTests.ONLY;
+                case "--step" -> {
+                    scope = Scope.ALL;
+                    slow = SlowTests.ONLY;
+                    step = Optional.of(words.isEmpty() ? "" : words.removeFirst());
+                }
                 case "--times" -> withTimes = true;
                 case "--jobs" -> jobs = Optional.of(number(words));
                 default -> {
@@ -66,7 +80,7 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
         }
         // Tests wait, those of the course for half of their time.
         int usual = Runtime.getRuntime().availableProcessors() + (scope == Scope.COURSE ? 2 : 1);
-        return new Options(scope, List.copyOf(names), slow, withTimes, jobs.orElse(usual));
+        return new Options(scope, List.copyOf(names), step, slow, withTimes, jobs.orElse(usual));
     }
 
     private static int number(List<String> words) {
@@ -122,21 +136,25 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
 
     /// The classes to run, of all that there are. Fails with a line for the user.
     List<TestClass> choose(List<Module> modules) {
+        List<TestClass> all =
+                modules.stream()
+                        .flatMap(module -> TestClass.of(module, withSlow()).stream())
+                        .toList();
+        if (step.isPresent()) {
+            return ofStep(step.get(), all, PathTable.read(modules.getFirst().root()));
+        }
         if (names.isEmpty()) {
-            return modules.stream()
-                    .flatMap(module -> TestClass.of(module, withSlow()).stream())
+            return all.stream()
                     .filter(this::isInScope)
+                    .filter(test -> withSlow() || !test.isSlow())
                     .filter(test -> selection(test.module()).takes(test))
                     .toList();
         }
         List<TestClass> chosen = new ArrayList<>();
         for (String name : names) {
             List<TestClass> called =
-                    modules.stream()
-                            .flatMap(module ->
-                                    TestClass.of(module, withSlow()).stream()
-                                            .filter(test ->
-                                                    test.belongsTo(name) || test.isCalled(name)))
+                    all.stream()
+                            .filter(test -> test.belongsTo(name) || test.isCalled(name))
                             .toList();
             if (called.isEmpty()) {
                 throw new IllegalArgumentException(
@@ -147,6 +165,21 @@ record Options(Scope scope, List<String> names, SlowTests slow, boolean withTime
                     .forEach(chosen::add);
         }
         return chosen.stream().distinct().toList();
+    }
+
+    private List<TestClass> ofStep(String name, List<TestClass> all, PathTable table) {
+        if (!names.isEmpty()) {
+            throw new IllegalArgumentException("--step takes one step, and no chapter or class");
+        }
+        List<TestClass> tests =
+                all.stream()
+                        .filter(test -> test.isSlow() && table.step(test.source()).equals(step))
+                        .toList();
+        if (tests.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s gives no slow test to a step '%s'".formatted(PathTable.FILE, name));
+        }
+        return tests;
     }
 
     private boolean isInScope(TestClass test) {

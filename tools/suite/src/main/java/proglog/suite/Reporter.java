@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Says how far the tests are, and at once what failed and why. For many threads.
 final class Reporter {
@@ -25,6 +26,7 @@ final class Reporter {
     private final int classes;
     private final Map<Module, Integer> left = new HashMap<>();
     private final List<ClassResult> results = new ArrayList<>();
+    private final List<TestClass> running = new ArrayList<>();
     private final long begin = System.nanoTime();
 
     Reporter(PrintStream out, boolean isTerminal, List<TestClass> tests) {
@@ -35,22 +37,43 @@ final class Reporter {
     }
 
     synchronized void begins(TestClass test) {
+        running.add(test);
         if (isTerminal) {
-            out.printf(
-                    Locale.ROOT,
-                    "\r\033[K%s  %d of %d classes, %d tests passed, %d failed: %s %s",
-                    clock(Duration.ofNanos(System.nanoTime() - begin)),
-                    results.size(),
-                    classes,
-                    passed(results),
-                    failed(results),
-                    test.module().shortName(),
-                    test.simpleName());
+            out.print("\r\033[K" + progress(List.of(test)));
             out.flush();
         }
     }
 
+    /// Says how far the tests are, and which classes run. It is called now and then, so that a long
+    /// class is not taken for a hanging run, and output that is no terminal shows progress too.
+    synchronized void tick() {
+        if (running.isEmpty()) {
+            return;
+        }
+        if (isTerminal) {
+            out.print("\r\033[K" + progress(List.of(running.getLast())));
+            out.flush();
+        } else {
+            out.println(progress(running));
+        }
+    }
+
+    private String progress(List<TestClass> tests) {
+        return String.format(
+                Locale.ROOT,
+                "%s  %d of %d classes, %d tests passed, %d failed: %s",
+                clock(Duration.ofNanos(System.nanoTime() - begin)),
+                results.size(),
+                classes,
+                passed(results),
+                failed(results),
+                tests.stream()
+                        .map(test -> test.module().shortName() + " " + test.simpleName())
+                        .collect(Collectors.joining(", ")));
+    }
+
     synchronized void ended(ClassResult result) {
+        running.remove(result.test());
         results.add(result);
         for (ClassResult.Failure failure : result.failures()) {
             tell(result.test(), failure);
@@ -86,7 +109,12 @@ final class Reporter {
             lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())
                     .forEach(one -> line("  | " + one));
         }
-        line("  again: ./proglog test %s".formatted(test.simpleName()));
+        line(
+                "  again: ./proglog test %s%s%s"
+                        .formatted(
+                                test.tags().contains(TestClass.EXTERNAL) ? "--all " : "",
+                                test.isSlow() ? "--slow " : "",
+                                test.simpleName()));
         line("");
     }
 

@@ -4,7 +4,7 @@ package proglog.suite;
 enum Selection {
     /// Those that need a JDK and nothing else.
     PLAIN,
-    /// Those that need more: Docker, a browser, Node, root.
+    /// Those that need more: Node, root, other programs.
     EXTERNAL,
     ALL;
 

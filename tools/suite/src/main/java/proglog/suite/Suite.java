@@ -2,6 +2,7 @@ package proglog.suite;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Runs classes of tests: each JVM takes the next one of its [Host], and when there is none it
 /// makes room for another host's. For one thread only.
 final class Suite {
+
+    private static final Duration TICK = Duration.ofSeconds(20);
 
     private final Options options;
     private final Backlog backlog;
@@ -37,7 +40,9 @@ final class Suite {
                             .start(() -> work(number)));
         }
         for (Thread thread : threads) {
-            thread.join();
+            while (!thread.join(TICK)) {
+                reporter.tick();
+            }
         }
         broken.values().stream()
                 .findFirst()

@@ -8,7 +8,9 @@ import java.io.StringWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -23,6 +25,7 @@ final class SuiteListener implements TestExecutionListener {
     private final PrintStream printed;
     private final long begin = System.nanoTime();
     private final long processor = processorMillis();
+    private final Map<TestIdentifier, Long> begun = new ConcurrentHashMap<>();
     private int passed;
 
     /// @param suite gets the results
@@ -35,6 +38,7 @@ final class SuiteListener implements TestExecutionListener {
     @Override
     public void executionStarted(TestIdentifier test) {
         if (test.isTest()) {
+            begun.put(test, System.nanoTime());
             printed.println(ClassResult.BEGINS + name(test));
         }
     }
@@ -57,6 +61,11 @@ final class SuiteListener implements TestExecutionListener {
                 printed.println(ClassResult.FAILED + name(test));
                 write("failed", name(test), stack(result));
             }
+        }
+        Long since = begun.remove(test);
+        if (since != null) {
+            printed.println(
+                    "== %s ms: %s".formatted((System.nanoTime() - since) / 1_000_000, name(test)));
         }
     }
 

@@ -8,11 +8,12 @@ import java.lang.classfile.AttributedElement;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.MethodModel;
 import java.lang.constant.ClassDesc;
 import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +24,16 @@ import java.util.stream.Stream;
 
 /// A class of tests, as it was compiled. Immutable.
 ///
-/// @param tags those of the class and of its methods, also the inherited methods
+/// @param tags those of the class, of its methods and of its nested classes, also inherited ones
 /// @param isExternal whether all of its tests need more than a JDK
 record TestClass(Module module, String name, Set<String> tags, boolean isExternal) {
 
     /// The tag of tests that need more than a JDK: Docker, a browser, Node, root.
     static final String EXTERNAL = "external";
+
+    /// The tags of tests that only `--slow` and the steps of `.ci/full` run. The tag `processes` is
+    /// slow only for this runner: `./learn` runs such checks.
+    static final List<String> SLOW = List.of("slow", "processes");
 
     private static final Pattern STAGE = Pattern.compile("Stage(\\d+)[a-z]Test");
     private static final ClassDesc TAG = ClassDesc.of("org.junit.jupiter.api.Tag");
@@ -43,13 +48,12 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
             return List.of();
         }
         try (Stream<Path> files = Files.walk(classes);
-                Superclasses parents = new Superclasses(module)) {
+                ClassFiles types = new ClassFiles(module)) {
             return files.filter(file -> file.toString().endsWith("Test.class"))
                     .filter(file -> !file.getFileName().toString().contains("$"))
                     .sorted()
                     .flatMap(file ->
-                            read(module, classes.relativize(file), file, parents, withSlow)
-                                    .stream())
+                            read(module, classes.relativize(file), file, types, withSlow).stream())
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -57,18 +61,28 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
     }
 
     private static Optional<TestClass> read(
-            Module module, Path name, Path file, Superclasses parents, boolean withSlow) {
+            Module module, Path name, Path file, ClassFiles types, boolean withSlow) {
         try {
             ClassModel model = ClassFile.of().parse(file);
             if (model.flags().has(AccessFlag.ABSTRACT)) {
                 return Optional.empty();
             }
-            Set<String> ofClass = tags(model);
-            Set<String> all = new HashSet<>(ofClass);
-            for (MethodModel method : parents.methods(model)) {
-                if (withSlow || !tags(method).contains("slow")) {
-                    all.addAll(tags(method));
+            Set<String> ofClass = new HashSet<>();
+            List<ClassModel> parts = new ArrayList<>();
+            for (ClassModel type : types.withSupertypes(model)) {
+                ofClass.addAll(tags(type));
+                parts.add(type);
+                for (ClassModel nested : types.nested(type)) {
+                    parts.addAll(types.withSupertypes(nested));
                 }
+            }
+            Set<String> all = new HashSet<>();
+            for (ClassModel part : parts) {
+                all.addAll(tags(part));
+                part.methods().stream()
+                        .map(TestClass::tags)
+                        .filter(tags -> withSlow || Collections.disjoint(tags, SLOW))
+                        .forEach(all::addAll);
             }
             String path = name.toString();
             return Optional.of(
@@ -106,6 +120,16 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
             case AnnotationValue.OfAnnotation inner -> collect(inner.annotation(), tags);
             default -> {}
         }
+    }
+
+    /// Whether it has slow tests. If slow methods do not count, that is whether all of them are.
+    boolean isSlow() {
+        return !Collections.disjoint(tags, SLOW);
+    }
+
+    /// Its source file, from the root.
+    String source() {
+        return module.testSources() + "/" + name.replace('.', '/') + ".java";
     }
 
     /// Whether it checks the structure, the public API or the pages, which takes seconds.

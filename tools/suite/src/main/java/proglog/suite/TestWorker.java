@@ -12,7 +12,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -28,10 +27,6 @@ final class TestWorker {
 
     /// What a line for the suite begins with; other lines were printed by processes of a test.
     static final char MARK = '\u0001';
-
-    // The tag `processes` is slow only for this runner: `./learn` runs such checks.
-    // ReadmeCommandsTest starts and kills the model answer's processes instead.
-    private static final List<String> SLOW_TAGS = List.of("slow", "processes");
 
     private TestWorker() {}
 
@@ -60,8 +55,8 @@ final class TestWorker {
             LauncherDiscoveryRequestBuilder request =
                     LauncherDiscoveryRequestBuilder.request().selectors(selectClass(job[0]));
             switch (slow) {
-                case EXCLUDED -> request.filters(TagFilter.excludeTags(SLOW_TAGS));
-                case ONLY -> request.filters(TagFilter.includeTags(SLOW_TAGS));
+                case EXCLUDED -> request.filters(TagFilter.excludeTags(TestClass.SLOW));
+                case ONLY -> request.filters(TagFilter.includeTags(TestClass.SLOW));
                 case INCLUDED -> {}
             }
             switch (selection) {

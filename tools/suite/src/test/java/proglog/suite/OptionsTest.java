@@ -72,6 +72,7 @@ final class OptionsTest {
     @CsvSource({
         "--fast, unknown option --fast",
         "--jobs, --jobs needs a number from 1 to 99",
+        "--step, .ci/paths.txt gives no slow test to a step ''",
         "NoSuchTest, 'no chapter, example or test class is called NoSuchTest'"
     })
     void refusesWhatThereIsNot(String word, String reason) {

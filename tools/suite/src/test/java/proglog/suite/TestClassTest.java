@@ -18,6 +18,8 @@ final class TestClassTest extends Inherited {
         assertThat(TestClass.of(here, withSlow))
                 .filteredOn(test -> test.isCalled("TestClassTest"))
                 .singleElement()
-                .returns(withSlow, TestClass::isHeavy);
+                .returns(withSlow, TestClass::isHeavy)
+                .returns(withSlow, TestClass::isSlow)
+                .matches(test -> test.tags().contains("seconds"), "has its superclass's own tag");
     }
 }

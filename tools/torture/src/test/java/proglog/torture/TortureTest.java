@@ -24,6 +24,7 @@ import picocli.CommandLine;
 /// and `ThreeMachinesTest` show, and the faults of logs and clients, which take minutes.
 @Tag("cluster")
 @Tag("minutes")
+@Tag("slow")
 final class TortureTest {
 
     private static final Set<FaultKind> KINDS =

@@ -21,6 +21,7 @@ import proglog.course.Story;
 /// Stage container-test: the reader's test passes on the reader's image, and fails on two with a
 /// [Fault].
 @Tag("external")
+@Tag("processes")
 public abstract class FailoverChecks {
 
     // The runner's default is too short to start three containers on a busy machine.

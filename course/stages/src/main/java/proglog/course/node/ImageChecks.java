@@ -22,6 +22,7 @@ import proglog.course.Steps;
 
 /// Stage image: the reader's image keeps its log on a volume, is not root, and drains on SIGTERM.
 @Tag("external")
+@Tag("processes")
 public abstract class ImageChecks {
 
     private final Steps story = new Steps();

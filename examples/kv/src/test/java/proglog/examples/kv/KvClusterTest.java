@@ -79,7 +79,7 @@ final class KvClusterTest {
     }
 
     @Test
-    @Tag("slow") // quick: the script `three`, which ReadmeCommandsTest runs
+    @Tag("slow")
     void isUnavailableWithoutAMajority() throws IOException {
         KvNode a = start("a", Optional.empty());
         start("b", Optional.of("a"));

@@ -21,6 +21,7 @@ import proglog.console.Browser;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("external")
 @Tag("minutes")
+@Tag("slow")
 final class BookTest {
 
     private static final int[] PHONE = {390, 844};
@@ -78,7 +79,6 @@ final class BookTest {
     }
 
     @Test
-    @Tag("slow")
     @Timeout(900)
     void soDoesEveryPage() throws IOException {
         assertThat(site.pages()).hasSizeGreaterThan(50);

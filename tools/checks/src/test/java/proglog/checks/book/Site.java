@@ -18,13 +18,9 @@ import org.junit.jupiter.api.Assumptions;
 /// The book, built from this tree and served on a port of its own. Immutable.
 record Site(Path folder, HttpServer server) implements AutoCloseable {
 
-    /// Builds it, unless `PROGLOG_BOOK` names a folder with it. Without Node on this machine the
-    /// test is skipped, or fails where `REQUIRE_NODE` is true.
+    /// Builds it. Without Node on this machine the test is skipped, or fails where `REQUIRE_NODE`
+    /// is true.
     static Site build(Path root) throws IOException, InterruptedException {
-        String built = System.getenv("PROGLOG_BOOK");
-        if (built != null) {
-            return serve(Path.of(built).toAbsolutePath());
-        }
         Path log = Files.createDirectories(root.resolve("tools/book/target")).resolve("build.log");
         assertThat(node(root, log, "tools/book/build.js")).as(() -> text(log)).isZero();
         return serve(root.resolve("tools/book/target/site"));

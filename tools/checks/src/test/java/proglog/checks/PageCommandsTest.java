@@ -1,0 +1,122 @@
+package proglog.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// The ```console blocks of the lessons, the tasks and the examples print what their pages say.
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the READMEs' commands are for bash")
+@Tag("cluster")
+@Tag("longest")
+@Tag("slow")
+final class PageCommandsTest {
+
+    // Made once, for all pages: the compiled workbook, and the ahead-of-time cache.
+    private static final List<String> SHARED = List.of("target/learn", "target/proglog.aot");
+
+    private static final String PROJECT = "learner/my-proglog";
+    private static final String FULL_ROAD = "This chapter is on the full road";
+    private static final Predicate<Step> EXAMPLE_CLUSTER =
+            step -> step.command().matches("examples/[a-z-]+/three\\s*");
+
+    @TempDir private static Path shared;
+
+    // The first `./learn` makes the one, the first `./proglog up` the other. The project has all
+    // model answers, and a check of the last chapter compiles them.
+    @BeforeAll
+    static void makeWhatThePagesShare() throws IOException, InterruptedException {
+        PageFolder.mirror(Repository.enclosing().root(), shared);
+        Map<String, String> environment =
+                new HashMap<>(PageFolder.environment(shared, FreePorts.firstOfARow()));
+        environment.put("CI", "");
+        String commands =
+                "(./learn new && ./learn solution all --take && ./learn check 10b) &"
+                        + " ./proglog up 1 && wait $!";
+        try {
+            Outcome outcome = Outcome.of(shared, environment, List.of("sh", "-c", commands));
+            assertThat(outcome.exitCode()).as(outcome.printed()).isZero();
+        } finally {
+            PageFolder.endCluster(shared);
+        }
+        assertThat(SHARED).allSatisfy(name -> assertThat(shared.resolve(name)).exists());
+    }
+
+    @TestFactory
+    @Execution(ExecutionMode.CONCURRENT)
+    Stream<DynamicTest> printsWhatThePageSays(@TempDir Path scratch) throws IOException {
+        return pages(scratch, EXAMPLE_CLUSTER.negate());
+    }
+
+    @TestFactory
+    Stream<DynamicTest> soDoTheExamplesOnThreeNodes(@TempDir Path scratch) throws IOException {
+        return pages(scratch, EXAMPLE_CLUSTER);
+    }
+
+    private static Stream<DynamicTest> pages(Path scratch, Predicate<Step> isRun)
+            throws IOException {
+        Repository repository = Repository.enclosing();
+        List<MarkdownFile> pages =
+                repository.readmes().stream()
+                        .filter(page -> !repository.name(page.path()).equals("README.md"))
+                        .filter(page -> Step.of(page).stream().anyMatch(isRun))
+                        .toList();
+        Iterator<Integer> ports = FreePorts.firstsOfRows(pages.size()).iterator();
+        return pages.stream()
+                .map(page -> {
+                    int port = ports.next();
+                    String name = repository.name(page.path());
+                    Path folder = scratch.resolve(name.replace('/', '_'));
+                    return DynamicTest.dynamicTest(
+                            name,
+                            page.path().toUri(),
+                            () -> run(page, isRun, repository, folder, port));
+                });
+    }
+
+    private static void run(
+            MarkdownFile page,
+            Predicate<Step> isRun,
+            Repository repository,
+            Path folder,
+            int firstPort)
+            throws IOException, InterruptedException {
+        PageFolder.mirror(repository.root(), folder);
+        Files.createDirectory(folder.resolve("target"));
+        for (String name : SHARED) {
+            Files.createSymbolicLink(folder.resolve(name), shared.resolve(name));
+        }
+        // With the stored progress, a server has the layers of the full road.
+        boolean isFull = page.lines().stream().anyMatch(line -> line.startsWith(FULL_ROAD));
+        String copied = isFull ? "learner" : PROJECT;
+        AtomicBoolean isSolved = new AtomicBoolean();
+        PageRun.Preparation solve =
+                step -> {
+                    if (step.command().contains("./learn run ") && !isSolved.getAndSet(true)) {
+                        PageFolder.copy(shared.resolve(copied), folder.resolve(copied));
+                    }
+                };
+        String difference = PageRun.difference(page, isRun, solve, folder, firstPort);
+        if (!difference.isEmpty()) {
+            fail(difference);
+        }
+    }
+}
