@@ -79,7 +79,7 @@ public abstract class Bench implements Callable<Integer> {
             BenchReport report =
                     options.from().isPresent()
                             ? BenchReport.parse(Files.readString(options.from().get()))
-                            : measure(scale, StatusLine.onStandardError(err));
+                            : measure(scale, StatusLine.orLines(err));
             if (options.json().isPresent()) {
                 Files.writeString(options.json().get(), report.toJson() + System.lineSeparator());
             }

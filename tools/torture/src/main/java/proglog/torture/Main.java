@@ -94,7 +94,7 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         PrintWriter err = spec.commandLine().getErr();
-        try (StatusLine progress = StatusLine.onStandardError(err)) {
+        try (StatusLine progress = StatusLine.orLines(err)) {
             Capabilities capabilities = Capabilities.here();
             TortureSettings asked = change.apply(options.settings());
             Optional<NodeProgram> baseline = options.baseline();

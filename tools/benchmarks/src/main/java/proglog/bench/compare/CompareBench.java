@@ -174,7 +174,7 @@ public final class CompareBench implements Callable<Integer> {
             CompareReport report =
                     options.from().isPresent()
                             ? CompareReport.parse(Files.readString(options.from().get()))
-                            : measure(StatusLine.onStandardError(command.getErr()));
+                            : measure(StatusLine.orLines(command.getErr()));
             if (options.json().isPresent()) {
                 Files.writeString(options.json().get(), report.toJson() + System.lineSeparator());
             }
