@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/// `./learn exam`: builds the module `course/exam`, compiles the programs that it compares, and runs
-/// it in a process of its own. Another process, on the reader's classes, counts the rungs.
+/// `./learn exam`: builds the module `course/exam`, compiles the programs that it compares, and
+/// runs it in a process of its own. Another process, on the reader's classes, counts the rungs.
 record ExamCommand(Project project, PrintStream out) {
 
     private static final String USAGE =
