@@ -171,6 +171,31 @@ final class LauncherTest {
     }
 
     @Test
+    void buildsForTheRulesOnlyWhatHasChangedAndChecksTheFormat()
+            throws IOException, InterruptedException {
+        FileTime later = FileTime.from(Instant.now().plusSeconds(60));
+        for (String module :
+                "ch03-storage ch04-grpc course/stages course/workbook tools/checks tools/suite tools/torture"
+                        .split(" ", -1)) {
+            Path built = Files.createDirectories(tree.resolve(module, "target")).resolve("built");
+            Files.setLastModifiedTime(Files.createFile(built), later);
+        }
+        Files.setLastModifiedTime(
+                tree.resolve("ch03-storage/target/built"), FileTime.fromMillis(0));
+
+        Outcome outcome = proglog(withJdk(), "test", "--rules");
+
+        assertThat(mavenCalls())
+                .satisfiesExactly(
+                        build ->
+                                assertThat(build)
+                                        .contains("-Derrorprone.skip", "-pl ch03-storage -am"),
+                        format -> assertThat(format).contains("spotless:check"));
+        assertThat(outcome.printed()).contains("<proglog.suite.Main>\n<--rules>\n");
+        assertThat(outcome.exitCode()).as("that of the runner").isEqualTo(7);
+    }
+
+    @Test
     void runsAllTestsOnAllModules() throws IOException, InterruptedException {
         proglog(withJdk(), "test", "--all");
 

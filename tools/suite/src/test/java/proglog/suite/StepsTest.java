@@ -93,12 +93,10 @@ final class StepsTest {
 
     @Test
     void oneStepRunsTheSlowTestsOfAClass() {
-        assertThat(classes)
-                .filteredOn(TestClass::isSlow)
-                .allSatisfy(test ->
-                        assertThat(body(test.source()))
-                                .as("the first step for %s in %s", test.source(), PathTable.FILE)
-                                .contains("slow_tests"));
+        assertThat(sources(classes.stream().filter(TestClass::isSlow).toList()))
+                .filteredOn(source -> !body(source).contains("slow_tests"))
+                .as("slow classes whose first step in %s runs no slow tests", PathTable.FILE)
+                .isEmpty();
     }
 
     @Test
