@@ -38,6 +38,7 @@ public interface SharedLogContract {
 
     @Test
     @Tag("seconds")
+    @Tag("long")
     default void keepsTheBatchesOfManyThreadsTogether(@TempDir Path directory)
             throws InterruptedException {
         try (CommitLog log = open(directory)) {
@@ -132,6 +133,7 @@ public interface SharedLogContract {
 
     @Test
     @Tag("seconds")
+    @Tag("long")
     default void failsForABatchItHasForgotten(@TempDir Path directory) {
         try (CommitLog log = open(directory)) {
             for (int sequence = 1; sequence <= Producers.BATCHES + 1; sequence++) {

@@ -125,6 +125,7 @@ final class FloodTest {
 
     @Test
     @Tag("seconds")
+    @Tag("long")
     void isNotAClientThatClosesAllItsCursorsAtOnce() throws InterruptedException {
         log.append(Bytes.utf8("a"));
         RemoteLog client = new RemoteLog(loopback.channel(serve(ServerLimits.standard())));

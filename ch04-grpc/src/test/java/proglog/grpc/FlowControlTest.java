@@ -33,6 +33,7 @@ final class FlowControlTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 256 * 1024, -1})
+    @Tag("long")
     void readsLittleForAClientThatStopsReading(int batchBytes) {
         append();
         var stream = ClientStream.consume(loopback.channel(server), Requests.from(0, batchBytes));

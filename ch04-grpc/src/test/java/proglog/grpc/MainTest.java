@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
@@ -82,6 +83,7 @@ final class MainTest {
     }
 
     @Test
+    @Tag("long")
     void printsNoStackTraceForInvalidInput() throws IOException, InterruptedException {
         Process server = start();
         BufferedReader out = server.inputReader(StandardCharsets.UTF_8);

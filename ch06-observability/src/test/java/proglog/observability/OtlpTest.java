@@ -97,6 +97,7 @@ final class OtlpTest {
 
     @Test
     @Tag("seconds")
+    @Tag("long")
     void failsNoAppendWhenTheCollectorIsDown() throws IOException {
         receiver.close();
         try (LoggedLines logged = LoggedLines.allOf(ExportFailureLog.class)) {

@@ -55,6 +55,7 @@ final class ProcessClusterTest {
     }
 
     @Test
+    @Tag("long")
     void aProcessThatIsKilledFails() throws Exception {
         try (NodeProcess c = start()) {
             long killed = System.nanoTime();
@@ -68,6 +69,7 @@ final class ProcessClusterTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no signal that stops a process")
+    @Tag("long")
     void aProcessThatHangsFailsAndJoinsWhenItGoesOn() throws Exception {
         try (NodeProcess c = start()) {
             long stopped = System.nanoTime();

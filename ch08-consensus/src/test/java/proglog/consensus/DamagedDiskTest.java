@@ -24,6 +24,7 @@ final class DamagedDiskTest {
 
     @ParameterizedTest
     @CsvSource({"JRAFT, log", "COURSE, log-course"})
+    @Tag("long")
     void aNodeSetsItsFilesAsideAndRejoins(EngineKind engine, String log) throws Exception {
         try (JoinedNodes nodes = JoinedNodes.in(folder, engine, "a", "b", "c")) {
             nodes.start("a", "b", "c");
@@ -46,6 +47,7 @@ final class DamagedDiskTest {
     }
 
     @Test
+    @Tag("long")
     void aNodeThatIsAloneRefusesAndKeepsItsFiles() throws Exception {
         try (JoinedNodes nodes = JoinedNodes.in(folder, EngineKind.JRAFT, "a")) {
             nodes.start("a");

@@ -21,6 +21,7 @@ final class LeavingNodeTest {
     }
 
     @Test
+    @Tag("long")
     void theRemainingNodeOfTwoContinues() throws Exception {
         try (JoinedNodes nodes = JoinedNodes.in(folder, engine, "a", "b")) {
             nodes.willLeave("b");

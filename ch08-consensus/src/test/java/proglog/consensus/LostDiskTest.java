@@ -42,6 +42,7 @@ final class LostDiskTest {
     }
 
     @Test
+    @Tag("long")
     void theFirstNodeBootstrapsNoSecondCluster() throws Exception {
         nodes.append("one");
         nodes.stop("a");
@@ -72,6 +73,7 @@ final class LostDiskTest {
     // The acknowledged record was on the lost disk, and is on a node that is down: no running node
     // may lead.
     @Test
+    @Tag("long")
     void electsNoLeaderThatLacksAcknowledgedRecords() throws Exception {
         nodes.stop("c");
         nodes.append("one");
@@ -93,6 +95,7 @@ final class LostDiskTest {
     }
 
     @Test
+    @Tag("long")
     void bootstrapsAgainWhenAllNodesLostTheirDisks() throws Exception {
         for (String name : new String[] {"a", "b", "c"}) {
             nodes.stop(name);

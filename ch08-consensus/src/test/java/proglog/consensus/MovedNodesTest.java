@@ -24,6 +24,7 @@ final class MovedNodesTest {
     }
 
     @Test
+    @Tag("long")
     void logTheFormerAddressesWhenAllNodesMoved() throws Exception {
         try (JoinedNodes nodes = JoinedNodes.in(folder, engine, "a", "b");
                 LoggedLines logged = LoggedLines.of(ReplicatedNode.class.getName())) {

@@ -59,6 +59,7 @@ final class PositionsClusterTest {
     }
 
     @Test
+    @Tag("long")
     void surviveALeaderChangeASnapshotAndARestart() {
         cluster.append(cluster.leader(), Bytes.utf8("one"));
         save("reports", 1);

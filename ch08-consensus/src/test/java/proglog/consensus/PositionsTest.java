@@ -20,6 +20,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -133,6 +134,7 @@ final class PositionsTest {
     }
 
     @Test
+    @Tag("long")
     void refuseAFurtherNameInsteadOfForgettingOneThatMayBeInUse() {
         consensus.lead(1);
         consensus.commitAtOnce();

@@ -166,6 +166,7 @@ class ReplicatedLogClusterTest {
     }
 
     @Test
+    @Tag("long")
     void anIsolatedLeaderAcknowledgesNothingAndFailsLinearizableReads()
             throws InterruptedException {
         LogCluster cluster = three();
@@ -268,6 +269,7 @@ class ReplicatedLogClusterTest {
     }
 
     @Test
+    @Tag("long")
     void acceptsTheLargestValueAndManySmallOnes() {
         // Heartbeats wait behind the value while it is encrypted. That takes seconds until the
         // cipher is compiled: see tools/launcher/tls-test.flags.

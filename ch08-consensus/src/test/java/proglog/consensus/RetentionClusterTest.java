@@ -78,6 +78,7 @@ final class RetentionClusterTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ATOMIX")
+    @Tag("long")
     void aNodeThatLagsBehindRetentionGetsTheRemainingRecords(
             TestedEngine engine, @TempDir Path certificates) {
         LogCluster cluster =

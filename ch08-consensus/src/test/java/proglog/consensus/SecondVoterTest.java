@@ -17,6 +17,7 @@ final class SecondVoterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void theFirstNodeLeadsAgainAfterTheSecondHasHung(boolean restartsFirst, @TempDir Path folder) {
         try (TestCluster cluster = TestCluster.of(folder, TestedEngine.JRAFT, "a")) {
             TestNode first = cluster.node("a");

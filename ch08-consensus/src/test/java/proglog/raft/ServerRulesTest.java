@@ -286,6 +286,7 @@ final class ServerRulesTest {
     @Tag("task-8d")
     @Tag("task-8e")
     @Tag("seconds")
+    @Tag("long")
     void everyPropertyHoldsWhenServersCrash() throws IOException {
         Simulations.withoutSnapshots();
     }

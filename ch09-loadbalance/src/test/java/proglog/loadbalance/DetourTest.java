@@ -60,6 +60,7 @@ final class DetourTest {
 
     @Test
     @Tag("seconds")
+    @Tag("long")
     void aConsumerLeavesServersThatStandStill() throws InterruptedException {
         try (Proglog client = connect(log("a", "b"), log("a"));
                 Consumer blocking = client.consumer(0);

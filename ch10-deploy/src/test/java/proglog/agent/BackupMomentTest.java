@@ -42,6 +42,7 @@ final class BackupMomentTest {
     private final AtomicInteger committed = new AtomicInteger();
 
     @Test
+    @Tag("long")
     void aRestoreHasWholeTransactionsTheirOffsetsTheirInputAndNoEffectWithoutItsCause()
             throws Exception {
         Path file = folder.resolve("x.backup");

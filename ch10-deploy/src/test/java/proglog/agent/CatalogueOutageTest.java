@@ -68,6 +68,7 @@ final class CatalogueOutageTest {
     }
 
     @Test
+    @Tag("long")
     void newClientsOfEveryKindUseTheLog() throws Exception {
         agents.start("d");
         Background.until(() -> agents.isReady("d"));

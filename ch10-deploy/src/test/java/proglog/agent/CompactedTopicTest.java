@@ -131,6 +131,7 @@ final class CompactedTopicTest {
     }
 
     @Test
+    @Tag("long")
     void aKeyStaysDeletedOnAReplicaThatMissedItsTombstoneAndInABackup(@TempDir Path folder)
             throws Exception {
         NamedLog log = client.logs().create("accounts", Retention.getDefaultInstance(), 1, EAGER);

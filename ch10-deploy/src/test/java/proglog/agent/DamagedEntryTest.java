@@ -51,6 +51,7 @@ final class DamagedEntryTest {
     }
 
     @Test
+    @Tag("long")
     void isReadFromAnotherNodeAndReportedUntilTheDiskIsReplaced() throws Exception {
         damage("b", "damaged on b");
 

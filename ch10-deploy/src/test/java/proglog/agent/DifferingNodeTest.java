@@ -23,6 +23,7 @@ final class DifferingNodeTest {
 
     @Test
     @Tag("cluster")
+    @Tag("long")
     void isNamedByAllNodesUntilItHasTheSameFiles(@TempDir Path folder) throws IOException {
         try (TestAgents agents = TestAgents.in(folder)) {
             var _ = new TestKafka(agents, List.of("old", "new"));

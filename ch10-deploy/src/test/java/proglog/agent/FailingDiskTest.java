@@ -123,6 +123,7 @@ final class FailingDiskTest {
     }
 
     @Test
+    @Tag("long")
     void exitsIfItCannotStoreItsVote() throws Exception {
         Map<Setting, String> settings = agents.settings("a");
         Path data = Path.of(String.valueOf(settings.get(Setting.DATA_DIR)));

@@ -51,6 +51,7 @@ final class KafkaFaultsTest {
     @TempDir private Path folder;
 
     @Test
+    @Tag("long")
     void aGroupAndAProducerGoOnWhereTheirNodeHasStopped() throws Exception {
         try (TestAgents agents = TestAgents.in(folder)) {
             TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
@@ -106,6 +107,7 @@ final class KafkaFaultsTest {
     }
 
     @Test
+    @Tag("long")
     void aStrictTopicNeedsAllReplicasAndWithAcks1AMajority() throws Exception {
         try (TestAgents agents = TestAgents.in(folder)) {
             TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));

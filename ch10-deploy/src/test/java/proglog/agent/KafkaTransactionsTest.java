@@ -236,6 +236,7 @@ final class KafkaTransactionsTest {
     }
 
     @Test
+    @Tag("long")
     void offsetsAreUnstableUntilTheirTransactionEndsEvenOnANewCoordinator() throws Exception {
         try (var producer = producer(120_000);
                 var consumer = kafka.consumer("root", "group.id", name)) {

@@ -72,6 +72,7 @@ final class KilledNodeTest {
     }
 
     @Test
+    @Tag("long")
     void aGroupKeepsItsMemberAndItsCommitWhenItsCoordinatorIsKilled() throws Exception {
         try (var producer = kafka.producer("root");
                 var consumer =
@@ -119,6 +120,7 @@ final class KilledNodeTest {
     // The requests wait in the sockets of the paused process, which reads them before it has heard
     // of the new leader. Each request races with that news, so there are several.
     @Test
+    @Tag("long")
     void aLeaderThatWasPausedListsNoEndOffsetThatIsStale() throws Exception {
         append("before");
         List<RawKafka> callers =

@@ -47,6 +47,7 @@ final class MovedClusterTest {
     }
 
     @Test
+    @Tag("long")
     void keepsItsRecordsOnOtherPorts() throws IOException {
         Relocation.move(moved());
 

@@ -56,6 +56,7 @@ final class NamedLogFaultsTest {
 
     // If b voted, c would lead without the record that only a and b have had.
     @Test
+    @Tag("long")
     void aCopyThatHasLostItsFilesDoesNotVoteBeforeItHasRejoined() throws IOException {
         agents.startThree();
         try (Proglog client = agents.connect("root")) {
@@ -90,6 +91,7 @@ final class NamedLogFaultsTest {
     }
 
     @Test
+    @Tag("long")
     void aNodeGetsItsCopiesBackAfterALostDiskAndAfterDamage() throws IOException {
         agents.startThree();
         try (Proglog client = agents.connect("root")) {
@@ -172,6 +174,7 @@ final class NamedLogFaultsTest {
     }
 
     @Test
+    @Tag("long")
     void theCopiesOfALostNodeMoveToOthersOfFive() throws Exception {
         List<String> nodes = List.of("a", "b", "c", "d", "e");
         TestKafka kafka = new TestKafka(agents, nodes);
@@ -267,6 +270,7 @@ final class NamedLogFaultsTest {
     }
 
     @Test
+    @Tag("long")
     void aNewNodeAtTheAddressOfALostOneTakesItsCopy() throws IOException {
         agents.startThree();
         try (Proglog client = agents.connect("root")) {
@@ -296,6 +300,7 @@ final class NamedLogFaultsTest {
     }
 
     @Test
+    @Tag("long")
     void aBackupHoldsAllLogsWithTheirPositions() throws Exception {
         Path file = folder.resolve("all.backup");
         Message order = Message.of("pen").withKey("4711");
@@ -328,6 +333,7 @@ final class NamedLogFaultsTest {
     }
 
     @Test
+    @Tag("long")
     void aLogAndThenItsClusterGoOnFromTheLastCopy() throws IOException {
         agents.startThree();
         try (Proglog client = agents.connect("root")) {

@@ -25,6 +25,7 @@ final class OldDiskTest {
     @TempDir private Path folder;
 
     @Test
+    @Tag("long")
     void theLastCopyOfAcknowledgedRecordsIsSetAsideAndItsNodeRejoins() throws IOException {
         try (TestAgents agents = TestAgents.in(folder)) {
             agents.startThree();

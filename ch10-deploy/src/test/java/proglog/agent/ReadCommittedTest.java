@@ -144,6 +144,7 @@ final class ReadCommittedTest {
     }
 
     @Test
+    @Tag("long")
     void aClientCrossesACompactedGapAndStillStopsBeforeTheOpenTransaction() throws Exception {
         compact();
 
@@ -174,6 +175,7 @@ final class ReadCommittedTest {
 
     @Test
     @Order(Integer.MAX_VALUE) // it stops a node
+    @Tag("long")
     void allNodesShowTheSameFiguresEverywhere() throws Exception {
         assertThat(readToTheEnd()).hasSize(2);
         var _ =
@@ -294,6 +296,7 @@ final class ReadCommittedTest {
     }
 
     @Test
+    @Tag("long")
     void theOpenTransactionIsDescribedAndMeasuredButIsNoLag() throws Exception {
         LogInfo info = root.logs().describe(name);
         assertThat(info.getLastStableOffset()).isEqualTo(5);

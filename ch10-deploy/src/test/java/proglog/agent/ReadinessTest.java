@@ -40,6 +40,7 @@ final class ReadinessTest {
     @TempDir private Path folder;
 
     @Test
+    @Tag("long")
     void aNodeThatStartsAloneSaysNothingAboutTopics() throws Exception {
         try (TestAgents agents = TestAgents.in(folder)) {
             TestKafka kafka = new TestKafka(agents, List.of("a"));

@@ -41,6 +41,7 @@ final class RecoverTest {
     }
 
     @Test
+    @Tag("long")
     void theRemainingNodeKeepsItsRecordsUsersAndRules() throws Exception {
         TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
         agents.startThree();
@@ -85,6 +86,7 @@ final class RecoverTest {
     }
 
     @Test
+    @Tag("long")
     void emptyNodesJoinIt() throws IOException {
         loseTwo();
         new Restore(agents.config("c")).recover();
@@ -102,6 +104,7 @@ final class RecoverTest {
     }
 
     @Test
+    @Tag("long")
     void ignoresNodesOfTheFormerCluster() throws IOException {
         loseTwo();
         new Restore(agents.config("c")).recover();

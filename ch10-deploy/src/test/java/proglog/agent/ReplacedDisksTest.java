@@ -21,6 +21,7 @@ final class ReplacedDisksTest {
     private static final List<String> LOGS = List.of("orders", "payments");
 
     @Test
+    @Tag("long")
     void keepsARecordThatOnlyTheOldDisksHad(@TempDir Path folder) throws IOException {
         try (TestAgents agents = TestAgents.in(folder)) {
             agents.startThree();

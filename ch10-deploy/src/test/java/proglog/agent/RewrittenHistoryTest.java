@@ -110,6 +110,7 @@ final class RewrittenHistoryTest {
     }
 
     @Test
+    @Tag("long")
     void kafkasClientsGoOnAfterARestoreAndSkipNothing() throws Exception {
         Path backup = folder.resolve("backup");
         try (Proglog root = agents.connect("root");

@@ -35,6 +35,7 @@ final class ServeProcessTest {
     }
 
     @Test
+    @Tag("long")
     void stopsOnSigterm() throws Exception {
         try (ServeProcess node = ServeProcess.start(folder, List.of(), settings)) {
             Background.until(() -> node.printed().contains("is up"));
@@ -48,6 +49,7 @@ final class ServeProcessTest {
     }
 
     @Test
+    @Tag("long")
     void reportsAFailedStartInOneLine() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             String before = settings.put(Setting.RPC_PORT, "" + taken.getLocalPort());

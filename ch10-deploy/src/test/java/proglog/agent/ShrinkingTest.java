@@ -27,6 +27,7 @@ final class ShrinkingTest {
     @TempDir private Path folder;
 
     @Test
+    @Tag("long")
     void aLogGrowsToThreeNodesAndShrinksToOne() throws IOException {
         try (TestAgents agents = TestAgents.in(folder)) {
             agents.start("a");

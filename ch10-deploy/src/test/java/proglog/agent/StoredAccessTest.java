@@ -393,6 +393,7 @@ final class StoredAccessTest {
     }
 
     @Test
+    @Tag("long")
     void aNewPasswordEndsTheOldOneForEveryMechanism() throws Exception {
         assertThat(change("billing", Step.STEP_ADD, "leaked")).isTrue();
         assertThat(listed("billing").getMayHaveSeveralPasswords()).isFalse();
@@ -431,6 +432,7 @@ final class StoredAccessTest {
     }
 
     @Test
+    @Tag("long")
     void rotatesAPasswordWithoutAFailedSend() throws Exception {
         upsert("shop", "old");
         root.createTopics(List.of(TestKafka.topic("shop", 1))).all().get();

@@ -206,6 +206,7 @@ final class DevCommandTest {
     }
 
     @Test
+    @Tag("long")
     void reopensItsDirectoryOnOtherPortsAfterAKill() throws Exception {
         String data = "--data-dir=" + scratch.resolve("data");
         Process first = process("--port=" + port, data);
@@ -249,6 +250,7 @@ final class DevCommandTest {
     }
 
     @Test
+    @Tag("long")
     void leavesNothingBehindAfterASignal() throws Exception {
         Process dev = process("--port=0");
         assertThat(scratch.resolve("tmp")).isNotEmptyDirectory();

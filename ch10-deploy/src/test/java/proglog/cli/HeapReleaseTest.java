@@ -81,6 +81,7 @@ final class HeapReleaseTest {
     }
 
     @Test
+    @Tag("long")
     void returnsTheGarbageBetweenLiveObjectsAndRestoresTheFlags() throws Exception {
         List<String> after = run("-XX:+UseG1GC");
 

@@ -115,6 +115,7 @@ final class KeptBackupTest {
 
     @Test
     @Tag("seconds")
+    @Tag("long")
     void createsALocalClusterOnlyFromACompleteBackup() throws IOException {
         try (cli) {
             InputStream cut = new ByteArrayInputStream(backup, 0, backup.length - 1);

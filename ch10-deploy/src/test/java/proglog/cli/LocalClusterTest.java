@@ -30,6 +30,7 @@ final class LocalClusterTest {
     @TempDir private Path folder;
 
     @Test
+    @Tag("long")
     void servesEveryCommandWithOneNode() throws IOException {
         try (TestCli cli = TestCli.withQuickNodes(folder)) {
             assertThat(cli.run("up", "1").exitCode()).isZero();

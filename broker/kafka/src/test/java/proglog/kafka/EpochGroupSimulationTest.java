@@ -34,6 +34,7 @@ final class EpochGroupSimulationTest {
 
     @Test
     @Tag("seconds")
+    @Tag("long")
     void thatHoldsForManyMoreSeeds() {
         simulate(10, 150);
     }

@@ -26,6 +26,7 @@ import proglog.consensus.TestCluster;
 @Tag("contract")
 @Timeout(120)
 @Tag("cluster")
+@Tag("long")
 final class CourseConsensusTest
         implements ConsensusContract, MembershipContract, CatchUpContract, ResizingContract {
 

@@ -1,6 +1,5 @@
 package proglog.checks;
 
-import static com.tngtech.archunit.core.importer.ImportOption.Predefined.DO_NOT_INCLUDE_TESTS;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,10 +26,7 @@ final class ArchitectureTest {
     private static final Layers PROGLOG = new Layers("proglog");
     private static final Layers BROKEN = new Layers("proglog.checks.broken");
 
-    private static final JavaClasses OURS =
-            new ClassFileImporter()
-                    .withImportOption(DO_NOT_INCLUDE_TESTS)
-                    .importPackages(PROGLOG.root());
+    private static final JavaClasses OURS = MainClasses.ALL;
     private static final JavaClasses BREAKERS =
             new ClassFileImporter().importPackages(BROKEN.root());
 

@@ -1,7 +1,5 @@
 package proglog.checks;
 
-import static com.tngtech.archunit.core.importer.ImportOption.Predefined.DO_NOT_INCLUDE_TESTS;
-
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.ProtocolMessageEnum;
@@ -9,7 +7,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +38,9 @@ record PublicApi(SequencedMap<String, Set<String>> byType) {
 
     static PublicApi ofTheClassPath() {
         SequencedMap<String, Set<String>> byType = new TreeMap<>();
-        new ClassFileImporter()
-                .withImportOption(DO_NOT_INCLUDE_TESTS).importPackages("proglog").stream()
-                        .filter(PublicApi::isVisible)
-                        .forEach(type -> byType.put(type.getName(), members(type)));
+        MainClasses.ALL.stream()
+                .filter(PublicApi::isVisible)
+                .forEach(type -> byType.put(type.getName(), members(type)));
         return new PublicApi(byType);
     }
 

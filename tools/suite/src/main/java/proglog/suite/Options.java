@@ -22,12 +22,12 @@ record Options(
             """
             Usage: ./proglog test [options] [chapter or test class ...]
 
-              ./proglog test             the rules, then every chapter and example; needs a JDK and nothing else
-              ./proglog test ch03        one chapter, with the model answers of its stages (an example: kv)
+              ./proglog test             the rules, then the quick tests of every chapter and example; needs only a JDK
+              ./proglog test ch03        one chapter with its long cases, and the model answers of its stages (an example: kv)
               ./proglog test FrameTest   one class
 
               --rules      only the formatter's check and the rules: structure, public API, pages
-              --all        everything that is not slow: what needs Node or root, and the project's own tools, too
+              --all        all that is not slow: long cases, what needs Node or root, and the project's tools, too
               --rest       what --all has and ./proglog test has not
               --slow       tests that take minutes, or start containers or a browser, too
               --only-slow  only the tests that --slow adds
@@ -101,8 +101,8 @@ record Options(
             return scope == Scope.COURSE && module.isCourse() ? Selection.PLAIN : Selection.ALL;
         }
         return switch (scope) {
-            case RULES, COURSE -> Selection.PLAIN;
-            case REST -> module.isCourse() ? Selection.EXTERNAL : Selection.ALL;
+            case RULES, COURSE -> withSlow() ? Selection.PLAIN : Selection.QUICK;
+            case REST -> module.isCourse() ? Selection.REST : Selection.ALL;
             case ALL -> Selection.ALL;
         };
     }

@@ -59,11 +59,7 @@ final class TestWorker {
                 case ONLY -> request.filters(TagFilter.includeTags(TestClass.SLOW));
                 case INCLUDED -> {}
             }
-            switch (selection) {
-                case PLAIN -> request.filters(TagFilter.excludeTags(TestClass.EXTERNAL));
-                case EXTERNAL -> request.filters(TagFilter.includeTags(TestClass.EXTERNAL));
-                case ALL -> {}
-            }
+            request.filters(TagFilter.includeTags(selection.tags()));
             try (OutputStream file = Files.newOutputStream(Path.of(job[1]))) {
                 output.to(file);
                 SuiteListener lines = new SuiteListener(suite, printed);

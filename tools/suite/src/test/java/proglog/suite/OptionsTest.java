@@ -42,9 +42,11 @@ final class OptionsTest {
         Module chapter = new Module(Path.of("root"), "ch03-storage");
         Module tool = new Module(Path.of("root"), "torture");
 
-        assertThat(Options.parse(new String[0]).selection(chapter)).isEqualTo(Selection.PLAIN);
+        assertThat(Options.parse(new String[0]).selection(chapter)).isEqualTo(Selection.QUICK);
+        assertThat(Options.parse(new String[] {"ch03"}).selection(chapter))
+                .isEqualTo(Selection.PLAIN);
         assertThat(Options.parse(new String[] {"--rest"}).selection(chapter))
-                .isEqualTo(Selection.EXTERNAL);
+                .isEqualTo(Selection.REST);
         assertThat(Options.parse(new String[] {"--rest"}).selection(tool)).isEqualTo(Selection.ALL);
         assertThat(Options.parse(new String[] {"--all"}).selection(chapter))
                 .isEqualTo(Selection.ALL);

@@ -32,7 +32,7 @@ final class WorkerProcessTest {
 
     @Test
     void tellsWhatCameOfEachTest() throws IOException {
-        ClassResult result = run(Selection.PLAIN, SlowTests.EXCLUDED, Sample.class);
+        ClassResult result = run(Selection.QUICK, SlowTests.EXCLUDED, Sample.class);
 
         assertThat(result.passed()).isEqualTo(1);
         assertThat(result.skipped()).containsExactly("Assumption failed: needs a full moon");
@@ -48,8 +48,9 @@ final class WorkerProcessTest {
 
     @Test
     void leavesOutWhatIsNotAskedFor() throws IOException {
-        assertThat(run(Selection.EXTERNAL, SlowTests.EXCLUDED, Sample.class).passed()).isEqualTo(1);
-        assertThat(run(Selection.ALL, SlowTests.INCLUDED, Sample.class).passed()).isEqualTo(3);
+        assertThat(run(Selection.REST, SlowTests.EXCLUDED, Sample.class).passed()).isEqualTo(2);
+        assertThat(run(Selection.PLAIN, SlowTests.EXCLUDED, Sample.class).passed()).isEqualTo(2);
+        assertThat(run(Selection.ALL, SlowTests.INCLUDED, Sample.class).passed()).isEqualTo(4);
         assertThat(run(Selection.ALL, SlowTests.ONLY, Sample.class).passed()).isEqualTo(1);
     }
 
@@ -70,7 +71,7 @@ final class WorkerProcessTest {
                         false,
                         List.of(test(Sample.class)));
 
-        reporter.ended(run(Selection.PLAIN, SlowTests.EXCLUDED, Sample.class));
+        reporter.ended(run(Selection.QUICK, SlowTests.EXCLUDED, Sample.class));
 
         assertThat(reporter.sum()).isFalse();
         assertThat(said.toString(StandardCharsets.UTF_8))

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -130,6 +131,7 @@ public interface ConsensusContract extends TestCluster.Engines {
     }
 
     @Test
+    @Tag("long")
     default void anIsolatedLeaderAcknowledgesNothing(@TempDir Path folder) {
         try (TestCluster cluster = TestCluster.of(folder, this, "a", "b", "c")) {
             cluster.append("before");

@@ -140,6 +140,7 @@ final class PeerNetworkTest {
 
     @Test
     @Tag("seconds")
+    @Tag("long")
     void keepsTryingOftenUntilANodeIsBack() throws IOException {
         TestCertificates certificates = TestCertificates.make(folder);
         try (LoggedLines logged = LoggedLines.of(PeerConnection.class.getName());

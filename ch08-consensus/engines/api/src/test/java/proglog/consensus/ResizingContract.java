@@ -17,6 +17,7 @@ public interface ResizingContract extends TestCluster.Engines {
 
     @Test
     @Tag("seconds")
+    @Tag("long")
     default void hasALeaderAgainAfterAnyFailureWhileVotersChange(@TempDir Path folder) {
         long seed = Long.getLong("proglog.seed", System.nanoTime());
         Random random = new Random(seed);

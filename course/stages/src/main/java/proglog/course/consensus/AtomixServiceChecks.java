@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
@@ -57,6 +58,7 @@ public abstract class AtomixServiceChecks {
     }
 
     @Test
+    @Tag("long")
     void replicatesRestoresAndAnswersNoStaleQuery(@TempDir Path folder) {
         ListLog empty = new ListLog();
         PrimitiveService newcomer = service.apply(type(empty), empty);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,6 +137,7 @@ public abstract class LinearizableChecks {
     }
 
     @Test
+    @Tag("long")
     void outlivesThreeFaultsOnAtomix(@TempDir Path folder) throws IOException {
         requireFreshReads(); // starts no node for a log that fails without one
         requireRefusals();

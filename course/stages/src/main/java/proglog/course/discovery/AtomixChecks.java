@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.HostPort;
 import proglog.course.Engines;
@@ -91,6 +92,7 @@ public abstract class AtomixChecks extends SocketChecks {
     }
 
     @Test
+    @Tag("long")
     void aMemberLeavesAndReturns() throws IOException {
         GossipNode a = start(node(NEVER), "a", 0, List.of(), "");
         Map<String, String> alone = a.members();

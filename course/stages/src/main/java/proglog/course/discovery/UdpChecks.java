@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.course.GossipNode;
 import proglog.course.GossipProtocol.Packet;
@@ -146,6 +147,7 @@ public abstract class UdpChecks extends SocketChecks {
     }
 
     @Test
+    @Tag("long")
     void dropsAClosedNode() throws IOException {
         GossipNode a = start("a", "tag of a");
         GossipNode b = start("b", "tag of b", a);

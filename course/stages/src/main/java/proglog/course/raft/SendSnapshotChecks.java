@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
@@ -80,6 +81,7 @@ public abstract class SendSnapshotChecks extends RaftChecks {
     }
 
     @Test
+    @Tag("long")
     void keepsARealLogShortAndCatchesUpBySnapshot(@TempDir Path folder) throws IOException {
         requireNoEarlierFailure();
         List<ClusterNode> nodes = Engines.localNodes("a", "b");

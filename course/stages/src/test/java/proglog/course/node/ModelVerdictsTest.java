@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.course.Client;
 import proglog.course.ClientConfig;
@@ -20,6 +21,7 @@ final class ModelVerdictsTest {
     private record Outcome(Verdict verdict, String said) {}
 
     @Test
+    @Tag("long")
     void theModelGivesEachCaseItsVerdict() throws IOException {
         List<String> differences = new ArrayList<>();
         for (ManifestCase one : ManifestCase.all()) {

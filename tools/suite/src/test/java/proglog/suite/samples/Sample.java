@@ -30,6 +30,10 @@ public final class Sample {
     void needsMore() {}
 
     @Test
+    @Tag("long")
+    void waitsForSeconds() {}
+
+    @Test
     @Tag("slow")
     void takesLong() {}
 }

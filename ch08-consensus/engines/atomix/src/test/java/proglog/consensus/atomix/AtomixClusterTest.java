@@ -67,6 +67,7 @@ final class AtomixClusterTest {
     }
 
     @Test
+    @Tag("long")
     void noBarrierWithoutAMajority() throws Exception {
         try (TestCluster cluster = TestCluster.of(folder, "a", "b", "c")) {
             TestNode leader = cluster.leader();
@@ -83,6 +84,7 @@ final class AtomixClusterTest {
     }
 
     @Test
+    @Tag("long")
     void aLaggingNodeIsGivenASnapshot() throws Exception {
         try (TestCluster cluster = TestCluster.of(folder, "a", "b", "c")) {
             String name = cluster.follower().node().name();

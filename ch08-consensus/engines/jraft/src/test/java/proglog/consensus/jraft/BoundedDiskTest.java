@@ -62,6 +62,7 @@ final class BoundedDiskTest {
     }
 
     @Test
+    @Tag("long")
     void anIdleLogIsWithinItsLimitAndCanBeSentToANewNode() {
         retainBytes.set(MIB);
         cluster.found("a");

@@ -64,6 +64,7 @@ final class CutRaftLogTest {
 
     @Test
     @Tag("seconds")
+    @Tag("long")
     void keepsAPrefixAndContinuesFromThere() throws IOException {
         List<StoredEntry> entries = write(root.resolve("whole"));
         Path whole = root.resolve("whole/log");

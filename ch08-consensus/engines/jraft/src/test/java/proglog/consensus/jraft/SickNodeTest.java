@@ -80,6 +80,7 @@ final class SickNodeTest {
     }
 
     @Test
+    @Tag("long")
     void aNewNodeThatStoresNothingBlocksNoOtherChangeOfVoters() {
         ClusterNode added = cluster.start("d").node();
         hang("d");
@@ -93,6 +94,7 @@ final class SickNodeTest {
 
     // A leader reads the last entry of a follower that is away, for each heartbeat.
     @Test
+    @Tag("long")
     void aLeaderThatCannotReadAnEntryFailsWithItsCauseAndTheOthersGoOn() throws IOException {
         cluster.append("the last one");
         cluster.agreeOn("the last one");
