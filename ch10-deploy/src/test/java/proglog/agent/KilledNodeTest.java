@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -77,7 +78,13 @@ final class KilledNodeTest {
         try (var producer = kafka.producer("root");
                 var consumer =
                         kafka.consumer(
-                                "root", "group.id", "billing", "enable.auto.commit", false)) {
+                                "root",
+                                "group.id",
+                                "billing",
+                                "enable.auto.commit",
+                                false,
+                                "metadata.max.age.ms",
+                                200)) {
             producer.send(new ProducerRecord<>("orders", "before")).get();
             consumer.subscribe(List.of("orders"));
             assertThat(TestKafka.take(consumer, 1)).hasSize(1);
@@ -86,6 +93,14 @@ final class KilledNodeTest {
                 TestLogs.awaitLedBy(client, "orders", "a");
                 TestLogs.awaitLedBy(client, "kafka:groups", "a");
                 consumer.commitSync();
+                // A consumer that knows no other broker bootstraps again, and may then rejoin.
+                Background.until(() -> {
+                    consumer.poll(Duration.ZERO);
+                    return Stream.of(consumer.partitionsFor("orders").getFirst().replicas())
+                                    .filter(broker -> !broker.isEmpty())
+                                    .count()
+                            == 3;
+                });
 
                 process.close();
 
