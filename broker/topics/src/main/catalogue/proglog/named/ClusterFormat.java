@@ -42,8 +42,11 @@ final class ClusterFormat {
     /// A node of this format takes part in a backup of one moment. Nothing new is stored for that.
     static final int MOMENTS = DENIALS;
 
+    /// The catalogue allocates the ids of partitions.
+    static final int ALLOCATED_IDS = 8;
+
     /// The newest format that this node reads.
-    static final int OWN = DENIALS;
+    static final int OWN = ALLOCATED_IDS;
 
     // What every version says of a command that it does not know. The entry's checksum was right.
     private static final String UNKNOWN_COMMAND = "a command of version ";
