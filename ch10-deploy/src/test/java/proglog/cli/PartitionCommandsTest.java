@@ -117,8 +117,8 @@ final class PartitionCommandsTest {
 
     @Test
     void printsTheFormatOfTheCluster() {
-        assertThat(cli.run("status").printed().lines()).contains("format 7");
-        Background.until(() -> cli.run("servers").printed().lines().anyMatch("format 7"::equals));
+        assertThat(cli.run("status").printed().lines()).contains("format 8");
+        Background.until(() -> cli.run("servers").printed().lines().anyMatch("format 8"::equals));
     }
 
     private TestCli.Result run(String input, String command) {

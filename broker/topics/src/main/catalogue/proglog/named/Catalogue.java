@@ -24,8 +24,8 @@ import proglog.named.v1.Reseed;
 /// Thread-safe; only one thread applies commands.
 ///
 /// Partitions and registry each have their own kind of command and their own snapshot section.
-/// Those stop an older node, which would otherwise lose that part. A third kind stops the nodes
-/// that would take a denial for a permission.
+/// Those stop an older node, which would otherwise lose that part. Each later format has a kind
+/// too, which stops the nodes that would apply its changes differently.
 final class Catalogue {
 
     private final Runnable onChange;
@@ -69,6 +69,9 @@ final class Catalogue {
     }
 
     private static byte kind(Change change) {
+        if (change.getFormat() >= ClusterFormat.ALLOCATED_IDS) {
+            return CommandKind.ALLOCATED_IDS;
+        }
         if (change.getFormat() >= ClusterFormat.DENIALS) {
             return CommandKind.DENIALS;
         }
@@ -186,7 +189,9 @@ final class Catalogue {
                         CommandKind.REGISTRY,
                         all.getRegistry().toByteArray(),
                         CommandKind.DENIALS,
-                        new byte[all.getFormat() >= ClusterFormat.DENIALS ? 1 : 0]));
+                        new byte[all.getFormat() >= ClusterFormat.DENIALS ? 1 : 0],
+                        CommandKind.ALLOCATED_IDS,
+                        new byte[all.getFormat() >= ClusterFormat.ALLOCATED_IDS ? 1 : 0]));
     }
 
     void restore(Map<Byte, byte[]> sections) throws IOException {

@@ -20,6 +20,7 @@ import proglog.Bytes;
 /// | 11 | `kafka:groups` | a change of members in the protocol of KIP-848 | the [Rosters] |
 /// | 12 | the default log | as 8, and begins [ClusterFormat#DENIALS] | marks that format |
 /// | 13 | a partition | an [Eviction] of idempotent producers | |
+/// | 14 | the default log | as 3 or 8, and begins [ClusterFormat#ALLOCATED_IDS] | marks that format |
 final class CommandKind {
 
     static final byte CATALOGUE = 3;
@@ -32,6 +33,7 @@ final class CommandKind {
     static final byte ROSTERS = 11;
     static final byte DENIALS = 12;
     static final byte EVICTION = 13;
+    static final byte ALLOCATED_IDS = 14;
 
     private CommandKind() {}
 

@@ -20,7 +20,8 @@ record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogEx
     public boolean owns(byte kind) {
         return kind == CommandKind.CATALOGUE
                 || kind == CommandKind.REGISTRY
-                || kind == CommandKind.DENIALS;
+                || kind == CommandKind.DENIALS
+                || kind == CommandKind.ALLOCATED_IDS;
     }
 
     // A node that has repaired its files starts its engine again.

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Bytes;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Change;
@@ -84,21 +86,22 @@ final class RegistryChangesTest {
         assertThat(restored.isInUse()).isFalse();
     }
 
-    @Test
-    void theFormatOfDenialsHasACommandAndASectionThatStopAnOlderNode() {
+    @ParameterizedTest
+    @CsvSource({"7, 12", "8, 14"})
+    void aFormatHasACommandAndASectionThatStopAnOlderNode(int format, byte kind) {
         var _ = apply(5, Registry.getDefaultInstance(), FIRST);
-        assertThat(catalogue.snapshot().get((byte) 12)).isEmpty();
+        assertThat(catalogue.snapshot().get(kind)).isEmpty();
         Bytes command =
                 Catalogue.command(
                         Change.newBuilder()
                                 .setRegistry(RegistryChange.newBuilder().setRevision(5))
-                                .setFormat(ClusterFormat.DENIALS)
+                                .setFormat(format)
                                 .build());
 
         catalogue.apply(6, CommandKind.content(command));
 
-        assertThat(command.byteAt(0)).isEqualTo((byte) 12);
-        assertThat(catalogue.snapshot().get((byte) 12)).isNotEmpty();
+        assertThat(command.byteAt(0)).isEqualTo(kind);
+        assertThat(catalogue.snapshot().get(kind)).isNotEmpty();
     }
 
     @Test
