@@ -148,9 +148,10 @@
             <configuration>
               <sources>
                 <source>src/main/warnings</source>
-                <source>src/main/access</source>
                 <source>src/main/backups</source>
                 <source>src/main/services</source>
+                <source>src/main/permissions</source>
+                <source>src/main/access</source>
                 <source>src/main/replicas</source>
                 <source>src/main/pacing</source>
                 <source>src/main/placement</source>

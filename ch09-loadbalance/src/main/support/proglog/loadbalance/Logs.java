@@ -105,7 +105,9 @@ public final class Logs {
                                         to(name, 0), LogsGrpc.getCreateLogMethod(), () -> request));
         try {
             return open(settings.isEmpty() ? log : requireSettings(log));
-        } catch (NotPermittedException | LogReplacedException rejected) {
+        } catch (NotPermittedException mayOnlyCreate) { // the use of the log reports that
+            return open(log, GetServersResponse.getDefaultInstance());
+        } catch (LogReplacedException rejected) {
             throw rejected;
         } catch (LogUnavailableException lost) { // which would say that nothing has happened
             throw new OutcomeUnknownException(

@@ -44,7 +44,7 @@ record GroupRoutes(NamedLogs logs, Authorizer rules) {
         ListGroupsRequest.Builder next = ListGroupsRequest.newBuilder();
         ListGroupsResponse page;
         do {
-            page = logs.groups(next.build(), viewer::may, deadline);
+            page = logs.groups(next.build(), viewer.permissions(), deadline);
             for (GroupInfo group : page.getGroupsList()) {
                 groups.add(
                         GroupView.of(group, topics, one -> topic.isEmpty() || topic.equals(one))
@@ -60,7 +60,10 @@ record GroupRoutes(NamedLogs logs, Authorizer rules) {
         String name = request.query().getOrDefault("name", List.of("")).getFirst();
         Viewer viewer = new Viewer(request, rules);
         ListGroupsRequest one = ListGroupsRequest.newBuilder().setName(name).build();
-        return logs.groups(one, viewer::may, Deadline.after(TIMEOUT)).getGroupsList().stream()
+        return logs
+                .groups(one, viewer.permissions(), Deadline.after(TIMEOUT))
+                .getGroupsList()
+                .stream()
                 .filter(group -> group.getName().equals(name))
                 .findFirst()
                 .map(group ->

@@ -59,7 +59,7 @@ record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
             ListLogsResponse all = logs.latest(Deadline.after(TIMEOUT));
             List<Log> shown =
                     all.getLogsList().stream()
-                            .filter(log -> new Viewer(request, rules).mayRead(log.getName()))
+                            .filter(log -> new Viewer(request, rules).sees(log.getName()))
                             .map(PartitionRoutes::shown)
                             .toList();
             return ConsoleJson.response(new Logs(!all.getIsStale(), shown));

@@ -20,7 +20,7 @@ import proglog.named.NamedLogs;
 import proglog.named.PartitionFigures;
 import proglog.named.Topics;
 
-/// The topics that a viewer may read, by one round of reports from all nodes. Immutable.
+/// The topics that a viewer may see, by one round of reports from all nodes. Immutable.
 ///
 /// @param isStale whether no majority of the nodes has confirmed the list
 /// @param partitions of each topic, in order
@@ -86,12 +86,13 @@ record TopicList(
         ListLogsResponse all = logs.latest(Deadline.after(TIMEOUT), viewer::seesTransaction);
         SortedMap<String, List<LogInfo>> topics =
                 all.getLogsList().stream()
+                        .map(viewer.permissions()::shown)
                         .collect(
                                 Collectors.groupingBy(
                                         log -> Topics.ofLog(log.getName()),
                                         TreeMap::new,
                                         Collectors.toList()));
-        topics.keySet().removeIf(name -> !viewer.mayRead(name));
+        topics.keySet().removeIf(name -> !viewer.sees(name));
         List<LogInfo> internal =
                 topics.entrySet().stream()
                         .filter(log -> !Topics.isName(log.getKey()))

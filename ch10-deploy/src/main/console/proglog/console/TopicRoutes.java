@@ -15,6 +15,7 @@ import proglog.http.Request;
 import proglog.http.Response;
 import proglog.logs.v1.Envelope;
 import proglog.named.NamedLogs;
+import proglog.named.Need;
 import proglog.observability.AdminServer;
 import proglog.security.Authorizer;
 
@@ -23,7 +24,7 @@ import proglog.security.Authorizer;
 ///
 /// | path | |
 /// |---|---|
-/// | `/console/topics` | the topics that the caller may consume, and their [ReplicaCensus] |
+/// | `/console/topics` | the topics that the caller may see, and their [ReplicaCensus] |
 /// | `/console/topics/NAME` | the partitions and settings of a topic |
 /// | `…/records` | GET searches by a [TopicQuery], POST produces a [ProduceForm] |
 /// | `…/record?partition=P&offset=N` | one record |
@@ -104,11 +105,14 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     }
 
     private Response describe(String name, Request request) {
-        TopicList topics = TopicList.of(logs, new Viewer(request, rules));
+        Viewer viewer = new Viewer(request, rules);
+        TopicList topics = TopicList.of(logs, viewer);
+        boolean seesSettings = viewer.permissions().has(Need.SEE_SETTINGS_IN_DESCRIPTION, name);
         List<SettingView> settings =
                 logs
                         .topics()
                         .partition(name, 0)
+                        .filter(_ -> seesSettings)
                         .map(logs.topics()::settings)
                         .orElse(List.of())
                         .stream()

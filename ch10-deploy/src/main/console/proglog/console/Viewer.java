@@ -1,36 +1,32 @@
 package proglog.console;
 
-import java.util.function.Predicate;
+import proglog.http.Caller;
 import proglog.http.Request;
 import proglog.named.ClusterAcl;
-import proglog.named.Topics;
-import proglog.security.Action;
+import proglog.named.Need;
+import proglog.named.Permissions;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
 
 /// What the ACL lets the sender of `request` see in lists. Immutable.
 record Viewer(Request request, Authorizer rules) {
 
-    /// Whether the sender may consume the log or topic `name`.
-    boolean mayRead(String name) {
-        return may(Topics.object(name), Action.CONSUME);
-    }
-
-    boolean may(String object, Action action) {
-        return passes(subject -> acl().permits(subject, object, action));
+    /// Whether the sender may see the partition or topic `name`.
+    boolean sees(String name) {
+        return permissions().hasOnPartition(Need.SEE_TOPIC, name);
     }
 
     boolean seesTransaction(String id) {
-        return passes(subject -> acl().seesTransaction(subject, id));
-    }
-
-    private ClusterAcl acl() {
-        return ClusterAcl.of(rules)
-                .from(request.caller().address(), request.caller().certificate());
+        return permissions().has(Need.SEE_TRANSACTION, id);
     }
 
     // The gate admits a request without a certificate only from a trusted user of this machine.
-    private boolean passes(Predicate<Subject> check) {
-        return request.caller().certificate().flatMap(Subject::of).stream().allMatch(check);
+    Permissions permissions() {
+        Caller caller = request.caller();
+        ClusterAcl acl = ClusterAcl.of(rules).from(caller.address(), caller.certificate());
+        return caller.certificate()
+                .flatMap(Subject::of)
+                .map(subject -> Permissions.of(acl, subject))
+                .orElseGet(() -> Permissions.by((_, _) -> true));
     }
 }

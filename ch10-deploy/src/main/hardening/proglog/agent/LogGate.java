@@ -1,5 +1,6 @@
 package proglog.agent;
 
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import proglog.http.Filter;
@@ -8,17 +9,19 @@ import proglog.http.Request;
 import proglog.http.Response;
 import proglog.named.ClusterAcl;
 import proglog.named.NamedLogs;
-import proglog.named.Topics;
+import proglog.named.Need;
+import proglog.named.Permissions;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
 
-/// An [AdminGate] that asks for permissions on a partition where a path names one, and lets nothing
-/// be appended to an internal log. Immutable, for many threads.
+/// An [AdminGate] that decides by the table of permissions, and lets nothing be appended to an
+/// internal log. Immutable, for many threads.
 record LogGate(Authorizer rules, boolean isOpen) implements Filter {
 
     private static final Pattern OF_A_LOG =
-            Pattern.compile("/(?:logs|console/logs|console/topics)/([^/]*)");
+            Pattern.compile("(/(?:logs|console/logs|console/topics)/)([^/]*)");
+    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
 
     @Override
     public Response apply(Request request, Handler next) {
@@ -26,23 +29,26 @@ record LogGate(Authorizer rules, boolean isOpen) implements Filter {
                 ClusterAcl.of(rules)
                         .from(request.caller().address(), request.caller().certificate());
         Matcher path = OF_A_LOG.matcher(request.path());
-        if (!path.lookingAt()) {
-            return new AdminGate(own, isOpen).apply(request, next);
-        }
+        boolean namesPartition = path.lookingAt();
+        String partition = namesPartition ? path.group(2) : "";
+        Need need =
+                Need.ofRoute(
+                        READING.contains(request.method()) ? "GET" : "POST",
+                        namesPartition ? path.replaceFirst("$1*") : request.path());
         Handler permitted =
-                NamedLogs.appendRefusal(path.group(1))
+                NamedLogs.appendRefusal(partition)
                         .filter(_ -> request.method().equals("POST"))
                         .<Handler>map(reason -> _ -> Response.error(403, reason))
                         .orElse(next);
-        return new AdminGate(new About(own, Topics.object(path.group(1))), isOpen)
-                .apply(request, permitted);
+        return new AdminGate(new OfRoute(own, need, partition), isOpen).apply(request, permitted);
     }
 
-    private record About(Authorizer rules, String log) implements Authorizer {
+    // The action about which the gate asks serves only its message.
+    private record OfRoute(Authorizer rules, Need need, String partition) implements Authorizer {
 
         @Override
         public boolean permits(Subject subject, String object, Action action) {
-            return rules.permits(subject, log, action);
+            return Permissions.of(rules, subject).hasOnPartition(need, partition);
         }
 
         @Override

@@ -96,7 +96,8 @@ public final class Agent implements AutoCloseable {
                                 config.server(), config.access().model(), config.access().policy()),
                         Security::close);
         Security clients = files.with(logs.access().beside(files.rules()));
-        NodeWiring wiring = NodeWiring.open(parts, clients, config.peer(), config.telemetry());
+        NodeWiring wiring =
+                NodeWiring.open(parts, Broker.ofCalls(clients), config.peer(), config.telemetry());
         Telemetry telemetry = wiring.telemetry();
         Health health = wiring.health();
         FileMetrics.showAll(parts, telemetry.meter(), clients, wiring.peers());
@@ -122,7 +123,7 @@ public final class Agent implements AutoCloseable {
             broker.serveKafka(config.kafka().get(), clients, config.node().clusterId());
         }
         LogServer server =
-                wiring.serve(config.rpcBind(), services, Broker.actions(), NamedLogs::object);
+                wiring.serve(config.rpcBind(), services, NamedLogs.actions(), NamedLogs::object);
         logs.watchLimits(() -> Map.of("grpc_connections", server.connectionUsage()));
         parts.add(logs, NamedLogs::handOver); // the first step of closing
         return new Agent(config, parts, health, node, logs, server, admin);

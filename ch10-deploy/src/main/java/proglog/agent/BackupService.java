@@ -9,7 +9,6 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -19,14 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
 import proglog.CorruptLogException;
-import proglog.agent.v1.AgentGrpc;
 import proglog.agent.v1.AgentGrpc.AgentImplBase;
 import proglog.agent.v1.BackupRequest;
 import proglog.agent.v1.BackupResponse;
 import proglog.consensus.Consensus;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.logs.v1.LogInfo;
-import proglog.security.Action;
 import proglog.security.Subject;
 import proglog.storage.DurableFiles;
 
@@ -64,11 +61,6 @@ final class BackupService extends AgentImplBase {
     /// The same service, whose backups also hold the partitions.
     BackupService with(NamedBackups logs) {
         return new BackupService(consensus, directory, Optional.of(logs));
-    }
-
-    /// The permission each method needs: a backup contains all records, so it needs `consume`.
-    static Map<String, List<Action>> actions() {
-        return Map.of(AgentGrpc.getBackupMethod().getFullMethodName(), List.of(Action.CONSUME));
     }
 
     @Override

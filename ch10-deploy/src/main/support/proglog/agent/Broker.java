@@ -3,7 +3,6 @@ package proglog.agent;
 import io.grpc.BindableService;
 import io.opentelemetry.api.metrics.ObservableLongCounter;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -19,13 +18,12 @@ import proglog.grpc.Parts;
 import proglog.kafka.DevListener;
 import proglog.kafka.KafkaConfig;
 import proglog.kafka.KafkaPort;
-import proglog.loadbalance.ClusterService;
 import proglog.named.NamedLogs;
+import proglog.named.Permissions;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
 import proglog.observability.MeteredLog;
 import proglog.observability.Telemetry;
-import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Security;
 
@@ -86,12 +84,9 @@ final class Broker {
                         .with(new NamedBackups(logs, rules)));
     }
 
-    /// The permissions that the methods of the services require.
-    static Map<String, List<Action>> actions() {
-        Map<String, List<Action>> actions = new HashMap<>(ClusterService.actions());
-        actions.putAll(NamedLogs.actions());
-        actions.putAll(BackupService.actions());
-        return actions;
+    /// `clients`, where the table of permissions decides each gRPC call.
+    static Security ofCalls(Security clients) {
+        return clients.with(Permissions.ofCalls(clients.rules()));
     }
 
     /// See [Agent#failure].

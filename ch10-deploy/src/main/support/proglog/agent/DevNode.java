@@ -110,7 +110,8 @@ public final class DevNode {
         MutualTls peer = parts.add(MutualTls.open(config.peer()), MutualTls::close);
         Security both = clients.with(node.logs.access().beside(clients.rules()));
         LogServer.Builder server =
-                both.guard(LogServer.builder(), Broker.actions(), NamedLogs::object);
+                Broker.ofCalls(both)
+                        .guard(LogServer.builder(), NamedLogs.actions(), NamedLogs::object);
         var _ = node.serve(peer, both.rules(), server);
         return node.logs.topics();
     }

@@ -25,9 +25,9 @@ import proglog.loadbalance.FanOut;
 import proglog.logs.v1.LogInfo;
 import proglog.named.Moment;
 import proglog.named.NamedLogs;
+import proglog.named.Need;
+import proglog.named.Permissions;
 import proglog.named.StoppedLogs;
-import proglog.named.Topics;
-import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
 import proglog.storage.DurableFiles;
@@ -83,17 +83,15 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
                     .asRuntimeException();
         }
         Subject subject = caller.orElse(new Subject("(plaintext)")); // only in `proglog dev`
-        if (!all.stream()
-                .allMatch(log -> rules.permits(subject, Topics.object(log), Action.CONSUME))) {
+        Permissions permissions = Permissions.of(rules, subject);
+        if (!all.stream().allMatch(log -> permissions.hasOnPartition(Need.CONSUME, log))) {
             throw Status.PERMISSION_DENIED
                     .withDescription(
                             "%s is not permitted to consume every topic and group"
                                     .formatted(subject))
                     .asRuntimeException();
         }
-        if (logs.access().hasHashes()
-                && !rules.permits(subject, Authorizer.ACCESS, Action.CONSUME)
-                && !rules.permits(subject, Authorizer.ACCESS, Action.MANAGE)) {
+        if (logs.access().hasHashes() && !permissions.has(Need.READ_HASHES)) {
             throw Status.PERMISSION_DENIED
                     .withDescription(
                             ("%1$s is not permitted to read the hashes of passwords, which a backup"

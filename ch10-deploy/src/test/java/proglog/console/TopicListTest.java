@@ -144,7 +144,7 @@ final class TopicListTest {
         Viewer viewer =
                 new Viewer(new Request("GET", "/", Map.of(), Map.of(), Bytes.EMPTY, caller), rules);
 
-        assertThat(viewer.mayRead("t:1")).isTrue();
-        assertThat(viewer.mayRead("u")).isFalse();
+        assertThat(viewer.sees("t:1")).isTrue();
+        assertThat(viewer.sees("u")).isFalse();
     }
 }

@@ -18,6 +18,7 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DeleteAclsResponse;
 import org.apache.kafka.common.requests.DescribeAclsResponse;
 import proglog.named.ClusterAcl;
+import proglog.named.Need;
 import proglog.named.StoredAccess;
 import proglog.named.v1.AccessChanged;
 import proglog.named.v1.RuleEntry;
@@ -38,7 +39,7 @@ record AclsApi(StoredAccess stored) {
                     "this binding was not stored, because a denial in the same request is invalid");
 
     DescribeAclsResponseData describe(AclBindingFilter filter, Caller caller) {
-        caller.requireToInspect();
+        caller.require(Need.SEE_CLUSTER);
         ClusterAcl acl = acl(caller);
         var _ = stored.refresh();
         List<AclBinding> found =
@@ -61,7 +62,7 @@ record AclsApi(StoredAccess stored) {
     /// As in Kafka, an invalid binding does not keep the others from being stored, unless it is a
     /// denial: without that, the others might allow more than their author meant.
     CreateAclsResponseData create(CreateAclsRequestData request, Caller caller) {
-        caller.requireToAlterCluster();
+        caller.require(Need.CHANGE_ACCESS);
         var _ = acl(caller);
         List<RuleEntry> rules = new ArrayList<>();
         List<ApiError> checks = new ArrayList<>();
@@ -94,7 +95,7 @@ record AclsApi(StoredAccess stored) {
     }
 
     DeleteAclsResponseData delete(List<AclBindingFilter> filters, Caller caller) {
-        caller.requireToAlterCluster();
+        caller.require(Need.CHANGE_ACCESS);
         List<AclBinding> fixed = ofFile(acl(caller)).distinct().toList();
         List<AclBinding> deleted = new ArrayList<>();
         ApiError error =

@@ -21,17 +21,14 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.DeleteAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsRequest;
+import proglog.named.Need;
 import proglog.named.Topics;
-import proglog.named.v1.RuleEntry.Operation;
 
 /// Dispatches the requests that only admin tools send. Thread-safe.
 record AdminApis(Topics topics, String clusterId) {
 
-    // kafka-configs asks for a user's quotas together with its credentials, which inspect shows.
     private static ApiMessage noQuotas(Caller caller) {
-        if (!caller.mayOnCluster(Operation.OPERATION_DESCRIBE)) {
-            caller.requireToSeeClusterSettings();
-        }
+        caller.require(Need.SEE_QUOTAS);
         return new DescribeClientQuotasResponseData().setErrorMessage(null);
     }
 
@@ -49,7 +46,7 @@ record AdminApis(Topics topics, String clusterId) {
             case AlterUserScramCredentialsRequestData request -> users.alter(request, caller);
             case DescribeClientQuotasRequestData _ -> noQuotas(caller);
             case AlterClientQuotasRequestData _ -> {
-                caller.requireToConfigureCluster();
+                caller.require(Need.CONFIGURE_BROKER);
                 throw Errors.INVALID_REQUEST.exception("Proglog has no quotas");
             }
             case DescribeClusterRequestData request -> cluster.describe(request, caller, arrival);

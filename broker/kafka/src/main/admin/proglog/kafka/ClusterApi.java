@@ -25,6 +25,7 @@ import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import proglog.Deadline;
 import proglog.HostPort;
 import proglog.named.ClusterAdmin;
+import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Quorum;
@@ -68,7 +69,7 @@ record ClusterApi(Topics topics, String clusterId) {
     }
 
     DescribeLogDirsResponseData logDirs(DescribeLogDirsRequestData request, Caller caller) {
-        caller.requireToInspect();
+        caller.require(Need.SEE_CLUSTER);
         File directory = topics.admin().directory().toFile();
         var result =
                 new DescribeLogDirsResult()
@@ -84,7 +85,8 @@ record ClusterApi(Topics topics, String clusterId) {
                             partitions.stream()
                                     .flatMap(index -> replica(topic, index).stream())
                                     .toList();
-                    if (!replicas.isEmpty() && (caller.listsEverything() || caller.sees(topic))) {
+                    if (!replicas.isEmpty()
+                            && (caller.has(Need.LIST_EVERYTHING) || caller.sees(topic))) {
                         result.topics()
                                 .add(
                                         new DescribeLogDirsTopic()
@@ -111,7 +113,7 @@ record ClusterApi(Topics topics, String clusterId) {
     /// The default log replicates the catalogue, so its Raft group is the metadata quorum.
     DescribeQuorumResponseData quorum(
             DescribeQuorumRequestData request, short version, Caller caller, Arrival arrival) {
-        caller.requireToInspect();
+        caller.require(Need.SEE_CLUSTER);
         if (!request.equals(
                 DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION))) {
             throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception();

@@ -27,11 +27,11 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.ListConfigResourcesRequest;
 import proglog.Deadline;
+import proglog.named.Need;
 import proglog.named.TopicBatch;
 import proglog.named.TopicSetting;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
-import proglog.named.v1.RuleEntry.Operation;
 
 /// Shows and changes a [TopicConfig] or a [GroupConfig], and shows the [BrokerConfig]. Thread-safe.
 ///
@@ -90,14 +90,14 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
             DescribeConfigsResult result) {
         List<String> wanted = Objects.requireNonNullElse(resource.configurationKeys(), List.of());
         if (resource.resourceType() == GROUP) {
-            caller.requireOnGroup(resource.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
+            caller.require(Need.SEE_GROUP_SETTINGS, resource.resourceName());
             GroupConfig group = new GroupConfig(topics, resource.resourceName());
             refresh.run();
             group.describe(withSynonyms).stream()
                     .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
                     .forEach(result.configs()::add);
         } else if (resource.resourceType() != TOPIC) {
-            caller.requireToSeeClusterSettings();
+            caller.require(Need.SEE_BROKER_SETTINGS);
         }
         // Without a name, it asks for what has been changed on all brokers.
         if (resource.resourceType() == BROKER && !resource.resourceName().isEmpty()) {
@@ -109,7 +109,7 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         if (resource.resourceType() != TOPIC) {
             return;
         }
-        caller.requireOnTopic(resource.resourceName(), Operation.OPERATION_DESCRIBE_CONFIGS);
+        caller.require(Need.SEE_TOPIC_SETTINGS, resource.resourceName());
         TopicsApi.requireName(resource.resourceName());
         refresh.run();
         topics.settings(KafkaErrors.partitions(topics, resource.resourceName()).getFirst()).stream()
@@ -123,7 +123,7 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
 
     /// Lists the topics, the brokers, and the groups that have settings.
     ListConfigResourcesResponseData list(ListConfigResourcesRequest request, Caller caller) {
-        caller.requireToSeeClusterSettings();
+        caller.require(Need.SEE_BROKER_SETTINGS);
         List<Byte> types = request.data().resourceTypes();
         if (!request.supportedResourceTypes().containsAll(types)) {
             throw Errors.UNSUPPORTED_VERSION.exception("a type of resource is unknown");
@@ -215,11 +215,11 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         Resource resource = change.resource();
         repeats.requireOnce(resource);
         if (resource.type() == GROUP) {
-            caller.requireOnGroup(resource.name(), Operation.OPERATION_ALTER_CONFIGS);
+            caller.require(Need.CONFIGURE_GROUP, resource.name());
             return new GroupConfig(topics, resource.name()).change(change::applyTo, batch);
         }
         if (resource.type() != TOPIC) {
-            caller.requireToConfigureCluster();
+            caller.require(Need.CONFIGURE_BROKER);
         }
         if (resource.type() == BROKER) {
             BrokerConfig.requireNoChange(change.operations());
@@ -230,7 +230,7 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
                     "only the settings of a topic or a group can be changed");
         }
         TopicsApi.requireName(resource.name());
-        caller.requireOnTopic(resource.name(), Operation.OPERATION_ALTER_CONFIGS);
+        caller.require(Need.CONFIGURE_TOPIC, resource.name());
         batch.refresh();
         LogState first = KafkaErrors.partitions(topics, resource.name()).getFirst();
         return batch.configure(first, chosen -> change.applyTo(chosen, topics.settings(first)));

@@ -9,9 +9,9 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTo
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import proglog.Deadline;
+import proglog.named.Need;
 import proglog.named.Partition;
 import proglog.named.Topics;
-import proglog.named.v1.RuleEntry.Operation;
 
 /// Trims partitions, as Kafka Streams does with its repartition topics. Thread-safe.
 record DeleteRecordsApi(Topics topics) {
@@ -33,7 +33,7 @@ record DeleteRecordsApi(Topics topics) {
                                 .setLowWatermark(-1);
                 parts.add(
                         () -> {
-                            caller.requireOnTopic(topic.name(), Operation.OPERATION_DELETE);
+                            caller.require(Need.DELETE_RECORDS, topic.name());
                             Partition partition =
                                     KafkaErrors.led(topics, topic.name(), wanted.partitionIndex());
                             result.setLowWatermark(trim(partition, wanted.offset(), deadline));

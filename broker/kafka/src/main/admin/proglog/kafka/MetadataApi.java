@@ -27,11 +27,11 @@ import proglog.Deadline;
 import proglog.HostPort;
 import proglog.LogUnavailableException;
 import proglog.grpc.RejectedException;
+import proglog.named.Need;
 import proglog.named.TopicBatch;
 import proglog.named.Topics;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
-import proglog.named.v1.RuleEntry.Operation;
 
 /// Tells clients the brokers, the topics, and the leaders of partitions. Thread-safe.
 ///
@@ -73,10 +73,7 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                         .setClusterId(clusterId)
                         .setControllerId(brokers.id(topics.self()));
         if (request.data().includeClusterAuthorizedOperations()) {
-            response.setClusterAuthorizedOperations(
-                    caller.mayOnCluster(Operation.OPERATION_DESCRIBE)
-                            ? Operations.onCluster(caller)
-                            : 0);
+            response.setClusterAuthorizedOperations(Operations.onCluster(caller));
         }
         for (Topics.Broker broker : brokers.listed()) {
             HostPort address = HostPort.parse(broker.address());
@@ -180,7 +177,7 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
         for (MetadataResponseTopic topic : missing) {
             items.add(
                     () -> {
-                        caller.requireOnClusterOrTopic(topic.name(), Operation.OPERATION_CREATE);
+                        caller.require(Need.CREATE_TOPIC, topic.name());
                         var outcome = batch.createOnFirstUse(topic.name(), autoCreated);
                         return () -> created(topic.name(), outcome);
                     },
@@ -288,10 +285,10 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
                 KafkaErrors.ofGroup(() -> {
                     if (request.keyType()
                             == FindCoordinatorRequest.CoordinatorType.TRANSACTION.id()) {
-                        caller.requireToSeeTransaction(request.key());
+                        caller.require(Need.SEE_TRANSACTION, request.key());
                         topics.transactions().enable(Deadline.after(ELECTION));
                     } else {
-                        caller.requireToSeeGroup(request.key());
+                        caller.require(Need.SEE_GROUP, request.key());
                     }
                     String node =
                             topics.coordinator(Deadline.after(ELECTION))

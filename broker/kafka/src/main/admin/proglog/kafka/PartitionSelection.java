@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import proglog.named.Need;
 import proglog.named.Topics;
 
 /// The partitions that an admin request names, each once. Immutable.
@@ -46,7 +47,7 @@ record PartitionSelection(Optional<Map<String, Set<Integer>>> named) {
                                 topic,
                                 new TreeSet<>(
                                         IntStream.range(0, partitions.size()).boxed().toList())));
-        if (!caller.listsEverything()) {
+        if (!caller.has(Need.LIST_EVERYTHING)) {
             all.keySet().removeIf(topic -> !caller.sees(topic));
         }
         return all;

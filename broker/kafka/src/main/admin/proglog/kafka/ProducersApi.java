@@ -12,9 +12,9 @@ import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
+import proglog.named.Need;
 import proglog.named.Partition;
 import proglog.named.Topics;
-import proglog.security.Action;
 
 /// Lists the idempotent producers of the partitions of which this node has a replica. Thread-safe.
 record ProducersApi(Topics topics) {
@@ -37,7 +37,7 @@ record ProducersApi(Topics topics) {
                                 .setPartitionIndex(index);
                 ApiError error =
                         KafkaErrors.ofPartition(() -> {
-                            caller.requireOnTopic(topic.getKey(), Action.CONSUME);
+                            caller.require(Need.CONSUME, topic.getKey());
                             Partition partition = replica(topic.getKey(), index);
                             result.setActiveProducers(producers(partition, deadline));
                         });

@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData.AlterRepl
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
+import proglog.named.Need;
 import proglog.named.TopicBatch;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
@@ -27,7 +28,7 @@ record ReassignmentsApi(Topics topics) {
     /// As in Kafka, each partition has a result of its own, and the response waits for no move.
     AlterPartitionReassignmentsResponseData alter(
             AlterPartitionReassignmentsRequestData request, Caller caller) {
-        caller.requireToMoveSome();
+        caller.require(Need.MOVE_SOME_TOPIC);
         Deadline deadline =
                 Deadline.after(
                         Duration.ofMillis(
@@ -65,7 +66,7 @@ record ReassignmentsApi(Topics topics) {
     }
 
     private LogState managed(String topic, int index, Caller caller) {
-        caller.requireToMove(topic);
+        caller.require(Need.MOVE_TOPIC, topic);
         return topics.partition(topic, index)
                 .orElseThrow(Errors.UNKNOWN_TOPIC_OR_PARTITION::exception);
     }
@@ -91,7 +92,7 @@ record ReassignmentsApi(Topics topics) {
     /// Kafka's tool names that directory in the assignment that it prints for a rollback.
     AlterReplicaLogDirsResponseData alterDirectories(
             AlterReplicaLogDirsRequestData request, Caller caller) {
-        caller.requireToMoveSome();
+        caller.require(Need.MOVE_SOME_TOPIC);
         var response = new AlterReplicaLogDirsResponseData();
         for (var directory : request.dirs()) {
             for (var topic : directory.topics()) {

@@ -18,6 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
 import proglog.loadbalance.FanOut;
+import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
@@ -33,7 +34,7 @@ record ReplicasApi(Topics topics) {
 
     /// Starts the elections, many at a time, and then waits for them together.
     ElectLeadersResponseData elect(ElectLeadersRequestData request, Caller caller) {
-        caller.requireToMoveSome();
+        caller.require(Need.MOVE_SOME_TOPIC);
         boolean isUnclean = request.electionType() == ElectionType.UNCLEAN.value;
         if (!isUnclean && request.electionType() != ElectionType.PREFERRED.value) {
             throw Errors.INVALID_REQUEST.exception(
@@ -52,7 +53,7 @@ record ReplicasApi(Topics topics) {
                 var result = new ElectLeadersResponseData.PartitionResult().setPartitionId(index);
                 ApiError error =
                         KafkaErrors.ofTopic(() -> {
-                            caller.requireToMove(topic.getKey());
+                            caller.require(Need.MOVE_TOPIC, topic.getKey());
                             needed.add(
                                     new Election(
                                             electable(topic.getKey(), index, isUnclean), result));
@@ -150,10 +151,10 @@ record ReplicasApi(Topics topics) {
                         request.topics(), one -> one.name(), one -> one.partitionIndexes());
         Map<String, Set<Integer>> wanted = selected.resolve(topics, caller);
         if (wanted.isEmpty() || !wanted.keySet().stream().allMatch(caller::sees)) {
-            caller.requireToInspect();
+            caller.require(Need.SEE_CLUSTER);
         }
         for (var topic : wanted.entrySet()) {
-            if (!caller.listsEverything()) {
+            if (!caller.has(Need.LIST_EVERYTHING)) {
                 caller.requireToSee(topic.getKey());
             }
             var ofTopic = new OngoingTopicReassignment().setName(topic.getKey());

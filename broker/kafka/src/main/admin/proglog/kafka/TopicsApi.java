@@ -26,10 +26,10 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.Deadline;
+import proglog.named.Need;
 import proglog.named.TopicBatch;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
-import proglog.named.v1.RuleEntry.Operation;
 
 /// Creates, grows and deletes topics. Thread-safe.
 ///
@@ -48,7 +48,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
             CreatableTopicResult result = new CreatableTopicResult().setName(topic.name());
             items.add(
                     () -> {
-                        caller.requireOnClusterOrTopic(topic.name(), Operation.OPERATION_CREATE);
+                        caller.require(Need.CREATE_TOPIC, topic.name());
                         repeats.requireOnce(topic.name());
                         return create(topic, batch, caller, result);
                     },
@@ -108,7 +108,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
         return () -> {
             LogState first = created.get().getFirst();
             result.setTopicId(TopicIds.of(List.of(first)));
-            if (!caller.mayOnTopic(topic.name(), Operation.OPERATION_DESCRIBE_CONFIGS)) {
+            if (!caller.has(Need.SEE_TOPIC_SETTINGS, topic.name())) {
                 return result.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
             }
             return result.setNumPartitions(partitions)
@@ -179,7 +179,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
     }
 
     private Supplier<?> grow(CreatePartitionsTopic topic, TopicBatch batch, Caller caller) {
-        caller.requireOnTopic(topic.name(), Operation.OPERATION_ALTER);
+        caller.require(Need.GROW_TOPIC, topic.name());
         batch.refresh();
         int before = KafkaErrors.partitions(topics, topic.name()).size();
         requireGrowth(before, topic.count());
@@ -226,14 +226,12 @@ record TopicsApi(Topics topics, int usualPartitions) {
         }
         if (topic.name() != null) {
             if (!caller.sees(topic.name())) { // and so must not learn whether the topic exists
-                caller.requireOnClusterOrTopic(topic.name(), Operation.OPERATION_DELETE);
-                if (!caller.mayOnCluster(Operation.OPERATION_DELETE)) {
-                    caller.requireToSee(topic.name());
-                }
+                caller.require(Need.DELETE_TOPIC, topic.name());
+                caller.require(Need.FIND_TOPIC_TO_DELETE, topic.name());
             }
             batch.refresh();
             List<LogState> named = KafkaErrors.partitions(topics, topic.name());
-            caller.requireOnClusterOrTopic(topic.name(), Operation.OPERATION_DELETE);
+            caller.require(Need.DELETE_TOPIC, topic.name());
             return named;
         }
         batch.refresh();
@@ -246,7 +244,7 @@ record TopicsApi(Topics topics, int usualPartitions) {
         }
         String name = partitions.getFirst().getName();
         try {
-            caller.requireOnClusterOrTopic(name, Operation.OPERATION_DELETE);
+            caller.require(Need.DELETE_TOPIC, name);
         } catch (TopicAuthorizationException denied) { // whose message names the topic
             throw caller.sees(name) ? denied : Errors.TOPIC_AUTHORIZATION_FAILED.exception();
         }

@@ -24,6 +24,7 @@ import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.DescribeUserScramCredentialsResult;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import proglog.named.Need;
 import proglog.named.StoredAccess;
 import proglog.named.v1.AccessChanged;
 import proglog.named.v1.Credential;
@@ -42,7 +43,7 @@ record UsersApi(StoredAccess stored) {
 
     DescribeUserScramCredentialsResponseData describe(
             DescribeUserScramCredentialsRequestData request, Caller caller) {
-        caller.requireToInspect();
+        caller.require(Need.SEE_CLUSTER);
         var _ = stored.refresh();
         Map<String, UserEntry> users = users(stored.known().orElseThrow());
         List<String> names =
@@ -94,7 +95,7 @@ record UsersApi(StoredAccess stored) {
 
     AlterUserScramCredentialsResponseData alter(
             AlterUserScramCredentialsRequestData request, Caller caller) {
-        caller.requireToAlterCluster();
+        caller.require(Need.CHANGE_ACCESS);
         Map<String, List<Supplier<UserChange>>> changes = new LinkedHashMap<>();
         for (ScramCredentialDeletion one : request.deletions()) {
             changes.computeIfAbsent(one.name(), _ -> new ArrayList<>()).add(() -> deletion(one));
@@ -110,7 +111,7 @@ record UsersApi(StoredAccess stored) {
             response.results().add(result);
             items.add(
                     () -> {
-                        caller.requireToAlterCluster();
+                        caller.require(Need.CHANGE_ACCESS);
                         UserChange change = only(ofUser.getValue());
                         Supplier<AccessChanged> outcome =
                                 batch.apply(ofUser.getKey(), change.edit());

@@ -22,9 +22,9 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
 import proglog.OffsetRange;
+import proglog.named.Need;
 import proglog.named.Partition;
 import proglog.named.Topics;
-import proglog.security.Action;
 
 /// Serves Fetch requests with long polling. A request visits only the partitions that are due in
 /// its [FetchSession]. Thread-safe.
@@ -75,9 +75,9 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
 
         void open(Connection connection, int replicaId) {
             if (replicaId >= 0) {
-                connection.caller().requireToReplicate();
+                connection.caller().require(Need.REPLICATE);
             }
-            connection.caller().requireOnTopic(entry.topic(), Action.CONSUME);
+            connection.caller().require(Need.CONSUME, entry.topic());
             Partition led = KafkaErrors.led(topics, entry.topic(), requested.partition());
             partition = Optional.of(OffsetsApi.requireEpoch(led, requested.currentLeaderEpoch()));
             entry.watch(led);

@@ -22,9 +22,9 @@ import proglog.LogRecord;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.named.History;
+import proglog.named.Need;
 import proglog.named.Partition;
 import proglog.named.Topics;
-import proglog.named.v1.RuleEntry.Operation;
 
 /// Finds the beginning and the end of a partition, the first record from a time on, and where a
 /// consumer must go on after a recovery. Thread-safe.
@@ -58,9 +58,7 @@ record OffsetsApi(Topics topics) {
                 EpochEndOffset result = new EpochEndOffset().setPartition(wanted.partition());
                 parts.add(
                         () -> {
-                            if (!caller.mayOnCluster(Operation.OPERATION_CLUSTER_ACTION)) {
-                                caller.requireToSee(topic.topic());
-                            }
+                            caller.require(Need.SEE_EPOCHS, topic.topic());
                             endOfEpoch(
                                     KafkaErrors.led(topics, topic.topic(), wanted.partition()),
                                     wanted,

@@ -28,10 +28,10 @@ import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
 import proglog.named.History;
+import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
-import proglog.security.Action;
 
 /// Stores and deletes the offsets that groups commit. They are kept by the id of the partition, so
 /// a topic whose name is used again inherits none. Thread-safe.
@@ -188,7 +188,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
     }
 
     long id(String topic, int partition, Caller caller) {
-        caller.requireOnTopic(topic, Action.CONSUME);
+        caller.require(Need.CONSUME, topic);
         return topics.partition(topic, partition)
                 .orElseThrow(() -> KafkaErrors.unknown(topics))
                 .getId();
@@ -204,7 +204,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
 
     private void delete(
             OffsetDeleteRequestData request, Caller caller, OffsetDeleteResponseData response) {
-        caller.requireOnGroup(request.groupId(), Action.MANAGE);
+        caller.require(Need.DELETE_GROUP, request.groupId());
         if (request.groupId().isEmpty()) {
             throw GroupsApi.invalidName();
         }

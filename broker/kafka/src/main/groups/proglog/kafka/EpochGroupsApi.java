@@ -25,9 +25,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
+import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.RosterMember;
-import proglog.security.Action;
 import proglog.security.LogText;
 
 /// The two requests of the consumer protocol of KIP-848. Thread-safe.
@@ -61,7 +61,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
     }
 
     private void admit(ConsumerGroupHeartbeatRequestData request, short version, Caller caller) {
-        caller.requireOnGroup(request.groupId(), Action.CONSUME);
+        caller.require(Need.USE_GROUP, request.groupId());
         Objects.requireNonNullElse(request.subscribedTopicNames(), List.<String>of())
                 .forEach(caller::requireToSee);
         boolean joins = request.memberEpoch() == Heartbeat.JOINS;
@@ -187,7 +187,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
         for (String name : new LinkedHashSet<>(request.groupIds())) {
             ApiError error =
                     KafkaErrors.ofGroup(() -> {
-                        caller.requireToSeeGroup(name);
+                        caller.require(Need.SEE_GROUP, name);
                         if (name.isEmpty()) {
                             throw GroupsApi.invalidName();
                         }

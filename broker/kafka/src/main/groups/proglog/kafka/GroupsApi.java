@@ -38,10 +38,10 @@ import org.apache.kafka.common.requests.LeaveGroupResponse;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
 import proglog.kafka.ConsumerGroup.State;
+import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Member;
-import proglog.security.Action;
 import proglog.security.LogText;
 
 /// The requests of a group's members, and those of tools about groups. Thread-safe.
@@ -61,7 +61,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
     /// Fails unless `caller` may commit offsets for the group `name`. That name may be empty, which
     /// is the default of older consumers that join no group.
     static void requireForCommits(String name, Caller caller) {
-        caller.requireOnGroup(name, Action.CONSUME);
+        caller.require(Need.USE_GROUP, name);
         if (name.length() > Limits.GROUP_NAME_CHARACTERS) {
             throw invalidName();
         }
@@ -305,8 +305,8 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
                 .setGroups(
                         GroupSummaries.listed(coordinator).stream()
                                 .filter(group ->
-                                        caller.listsEverything()
-                                                || caller.seesGroup(group.groupId()))
+                                        caller.has(Need.LIST_EVERYTHING)
+                                                || caller.has(Need.SEE_GROUP, group.groupId()))
                                 .filter(group -> passes(request.statesFilter(), group.groupState()))
                                 .filter(group -> passes(request.typesFilter(), group.groupType()))
                                 .toList());
@@ -324,7 +324,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
             DescribedGroup result = new DescribedGroup().setGroupId(name);
             ApiError error =
                     KafkaErrors.ofGroup(() -> {
-                        caller.requireToSeeGroup(name);
+                        caller.require(Need.SEE_GROUP, name);
                         var _ =
                                 coordinator.with(led ->
                                         led.find(name)
@@ -385,7 +385,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
             response.results().add(result);
             parts.add(
                     () -> {
-                        caller.requireOnGroup(name, Action.MANAGE);
+                        caller.require(Need.DELETE_GROUP, name);
                         new GroupDeletions(coordinator).deleteGroup(name);
                     },
                     error -> result.setErrorCode(error.error().code()));

@@ -21,6 +21,7 @@ import org.apache.kafka.common.requests.OffsetFetchResponse;
 import proglog.loadbalance.FanOut;
 import proglog.named.GroupStore;
 import proglog.named.History;
+import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
@@ -73,7 +74,7 @@ record OffsetFetchApi(Topics topics, Coordinator coordinator) {
     }
 
     private void requireMember(OffsetFetchRequestGroup group, Caller caller) {
-        caller.requireToSeeGroup(group.groupId());
+        caller.require(Need.SEE_GROUP, group.groupId());
         String id = Objects.requireNonNullElse(group.memberId(), "");
         var _ =
                 coordinator.with(led -> {
@@ -92,7 +93,7 @@ record OffsetFetchApi(Topics topics, Coordinator coordinator) {
         Errors error =
                 KafkaErrors.ofGroup(
                                 () -> {
-                                    caller.requireToSeeGroup(request.groupId());
+                                    caller.require(Need.SEE_GROUP, request.groupId());
                                     GroupStore store = coordinator.with(Coordinator.Term::store);
                                     CommitsApi.await(store.consensus().barrier());
                                     if (request.requireStable()) {

@@ -1,44 +1,46 @@
 package proglog.kafka;
 
+import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
+import proglog.named.Need;
 import proglog.named.v1.RuleEntry.Resource;
-import proglog.security.Authorizer;
 import proglog.security.LogText;
 
 /// Audits a denied request, and tells its client what would allow the request.
 ///
-/// @param name of the resource; for the cluster, the object of the rule that the client needs
-record Denial(Resource resource, String name) {
+/// @param name of the resource; empty for the cluster
+record Denial(Need need, String name) {
 
     private static final Logger audit = LoggerFactory.getLogger("proglog.audit");
+    private static final Set<Need> SEEING =
+            Set.of(Need.SEE_TOPIC, Need.SEE_EPOCHS, Need.FIND_TOPIC_TO_DELETE);
 
-    RuntimeException of(Caller caller, String auditedAction, String advisedAction) {
-        String object = LogText.of(object());
+    RuntimeException of(Caller caller) {
+        String object = LogText.of(need.object(name));
+        // A producer and a consumer both ask for metadata first, so no one action is missing.
+        boolean lacksAny = SEEING.contains(need);
         audit.info(
                 "denied subject=\"{}\" action={} object=\"{}\" method=\"kafka\" peer={}",
                 caller.subject(),
-                auditedAction,
+                lacksAny ? "any" : need.action(),
                 object,
                 HostPort.of(caller.address()));
         return error().exception(
                         "permission denied, and proglog acl check says why; to grant it: proglog acl add %s '%s' %s"
-                                .formatted(caller.subject(), object, advisedAction));
+                                .formatted(
+                                        caller.subject(),
+                                        object,
+                                        lacksAny
+                                                ? "produce (or consume, or manage)"
+                                                : need.word()));
     }
 
-    private String object() {
-        return switch (resource) {
-            case RESOURCE_TOPIC -> Authorizer.LOGS + name;
-            case RESOURCE_GROUP -> Authorizer.GROUPS + name;
-            case RESOURCE_TRANSACTIONAL_ID -> Authorizer.TRANSACTIONS + name;
-            default -> name;
-        };
-    }
-
+    // A fetch that claims to come from a follower fails as Kafka's does, for each topic.
     private Errors error() {
-        return switch (resource) {
+        return switch (need == Need.REPLICATE ? Resource.RESOURCE_TOPIC : need.resource()) {
             case RESOURCE_TOPIC -> Errors.TOPIC_AUTHORIZATION_FAILED;
             case RESOURCE_GROUP -> Errors.GROUP_AUTHORIZATION_FAILED;
             case RESOURCE_TRANSACTIONAL_ID -> Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;

@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import static org.apache.kafka.common.resource.Resource.CLUSTER_NAME;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER_CONFIGS;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_CLUSTER_ACTION;
@@ -10,11 +11,13 @@ import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_IDEMPOTENT_WRITE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_READ;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_WRITE;
+import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_GROUP;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
 
 import java.util.List;
 import java.util.function.Predicate;
+import proglog.named.Need;
 import proglog.named.v1.RuleEntry.Operation;
 
 /// Computes a caller's authorized operations, as the protocol's bit field.
@@ -59,8 +62,8 @@ final class Operations {
 
     /// As in Kafka, a caller that may not describe the cluster is told none.
     static int onCluster(Caller caller) {
-        return caller.mayOnCluster(OPERATION_DESCRIBE)
-                ? granted(ON_CLUSTER, caller::mayOnCluster)
+        return caller.has(Need.SEE_CLUSTER)
+                ? granted(ON_CLUSTER, one -> caller.may(RESOURCE_CLUSTER, CLUSTER_NAME, one))
                 : 0;
     }
 

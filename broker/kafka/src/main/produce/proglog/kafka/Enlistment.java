@@ -14,12 +14,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import proglog.CommitLogException;
 import proglog.Deadline;
+import proglog.named.Need;
 import proglog.named.Partition;
 import proglog.named.Topics;
 import proglog.named.Transactions;
 import proglog.named.v1.LogState;
 import proglog.named.v1.ProducerEpoch;
-import proglog.security.Action;
 
 /// Opens a producer's transaction in the partitions of one Produce request, with one call to the
 /// coordinator. A partition in which the transaction is open needs no call. Only the connection's
@@ -52,7 +52,7 @@ final class Enlistment {
             throw Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception(
                     "a transactional batch needs a transactional id");
         }
-        connection.caller().requireOnTransaction(request.transactionalId());
+        connection.caller().require(Need.TRANSACT, request.transactionalId());
         ProducerEpoch producer =
                 TransactionErrors.producer(batch.producerId(), batch.producerEpoch());
         if (!transactions.hasBegun(partition, producer)) {
@@ -103,7 +103,7 @@ final class Enlistment {
     private CompletableFuture<?> begin(ProducerEpoch producer) {
         List<LogState> partitions = new ArrayList<>();
         for (ProduceRequestData.TopicProduceData topic : request.topicData()) {
-            if (connection.caller().mayOnTopic(topic.name(), Action.PRODUCE)) {
+            if (connection.caller().has(Need.PRODUCE, topic.name())) {
                 topic.partitionData()
                         .forEach(sent ->
                                 topics.partition(topic.name(), sent.index())

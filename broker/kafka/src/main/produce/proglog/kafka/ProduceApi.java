@@ -21,11 +21,11 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.named.KafkaBatch;
+import proglog.named.Need;
 import proglog.named.Partition;
 import proglog.named.ReplicaRoom;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
-import proglog.security.Action;
 
 /// Appends the batches of producers. Whatever `acks` is set to, an acknowledgement means that a
 /// majority of the replicas has synced the batch, or more with [MinInSync]. Thread-safe.
@@ -64,7 +64,7 @@ final class ProduceApi {
             throw Errors.INVALID_REQUEST.exception("only one of producer id and epoch is set");
         }
 
-        caller.requireToProduceSomewhere();
+        caller.require(Need.PRODUCER_ID);
         return new InitProducerIdResponseData().setProducerId(topics.newProducerId());
     }
 
@@ -89,7 +89,7 @@ final class ProduceApi {
                 var _ =
                         result.attempt(() -> {
                             check(data);
-                            connection.caller().requireOnTopic(name, Action.PRODUCE);
+                            connection.caller().require(Need.PRODUCE, name);
                             LogState partition =
                                     topics.partition(name, sent.index())
                                             .orElseThrow(() -> KafkaErrors.unknown(topics));

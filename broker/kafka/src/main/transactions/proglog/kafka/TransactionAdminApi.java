@@ -17,9 +17,9 @@ import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMa
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerTopicResult;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
+import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
-import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.TransactionState;
 
 /// Lists, describes and aborts transactions, as `kafka-transactions` asks. Thread-safe.
@@ -66,7 +66,9 @@ record TransactionAdminApi(Topics topics) {
                                     topics.transactions().list(TransactionsApi.deadline()).stream()
                                             .filter(
                                                     isWanted.and(state ->
-                                                            caller.seesTransaction(state.getId())))
+                                                            caller.has(
+                                                                    Need.SEE_TRANSACTION,
+                                                                    state.getId())))
                                             .map(state ->
                                                     new ListTransactionsResponseData
                                                                     .TransactionState()
@@ -108,7 +110,7 @@ record TransactionAdminApi(Topics topics) {
                     new DescribeTransactionsResponseData.TransactionState().setTransactionalId(id);
             parts.add(
                     () -> {
-                        caller.requireToSeeTransaction(id);
+                        caller.require(Need.SEE_TRANSACTION, id);
                         if (id.isEmpty()) {
                             throw Errors.INVALID_REQUEST.exception("the transactional id is empty");
                         }
@@ -156,9 +158,7 @@ record TransactionAdminApi(Topics topics) {
     /// Serves `WriteTxnMarkers`. Kafka would abort the transaction in the named partition only,
     /// which tears it. Here the coordinator aborts it in all.
     WriteTxnMarkersResponseData abort(WriteTxnMarkersRequestData request, Caller caller) {
-        if (!caller.mayOnCluster(Operation.OPERATION_CLUSTER_ACTION)) {
-            caller.requireToMoveSome();
-        }
+        caller.require(Need.ABORT_IN_SOME_TOPIC);
         var response = new WriteTxnMarkersResponseData();
         RequestParts parts = new RequestParts(KafkaErrors::ofPartition);
         for (WritableTxnMarker marker : request.markers()) {
@@ -181,9 +181,7 @@ record TransactionAdminApi(Topics topics) {
     }
 
     private void abort(WritableTxnMarker marker, String topic, int index, Caller caller) {
-        if (!caller.mayOnCluster(Operation.OPERATION_CLUSTER_ACTION)) {
-            caller.requireToMove(topic);
-        }
+        caller.require(Need.ABORT_IN_TOPIC, topic);
         if (marker.transactionResult()) {
             throw Errors.INVALID_REQUEST.exception("only its producer can commit a transaction");
         }

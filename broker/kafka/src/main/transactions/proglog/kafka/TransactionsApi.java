@@ -20,11 +20,11 @@ import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
 import proglog.kafka.LateRequests.Sent;
 import proglog.kafka.LateRequests.Step;
+import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.Group;
 import proglog.named.v1.LogState;
 import proglog.named.v1.ProducerEpoch;
-import proglog.security.Action;
 
 /// Serves the requests by which a producer begins and ends its transactions. Thread-safe.
 record TransactionsApi(Topics topics, LateRequests late) {
@@ -38,7 +38,7 @@ record TransactionsApi(Topics topics, LateRequests late) {
 
     /// Rejects a caller that may not write with the transactional id `id`.
     static void require(String id, Caller caller) {
-        caller.requireOnTransaction(id);
+        caller.require(Need.TRANSACT, id);
         if (id.isEmpty() || id.length() > Limits.TRANSACTIONAL_ID_CHARACTERS) {
             throw Errors.INVALID_REQUEST.exception(
                     "a transactional id has 1 to %s characters"
@@ -102,7 +102,7 @@ record TransactionsApi(Topics topics, LateRequests late) {
                 var result = new AddPartitionsToTxnPartitionResult().setPartitionIndex(index);
                 ApiError error =
                         KafkaErrors.ofGroup(() -> {
-                            caller.requireOnTopic(topic.name(), Action.PRODUCE);
+                            caller.require(Need.PRODUCE, topic.name());
                             partitions.add(
                                     topics.partition(topic.name(), index)
                                             .orElseThrow(() -> KafkaErrors.unknown(topics)));

@@ -16,6 +16,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import proglog.named.ClusterAcl;
+import proglog.named.Need;
 import proglog.named.v1.AccessChanged;
 import proglog.security.AclEntry;
 import proglog.security.Action;
@@ -124,13 +125,13 @@ final class AclsApiTest {
 
     @Test
     void aProducerIdNeedsThePermissionToProduceToSomeTopic() {
-        caller(allow("logs/a", Action.PRODUCE)).requireToProduceSomewhere();
+        caller(allow("logs/a", Action.PRODUCE)).require(Need.PRODUCER_ID);
 
-        assertThatThrownBy(
+        assertThatThrownBy(() ->
                         caller(
                                         allow("logs/a", Action.CONSUME),
                                         allow(Authorizer.ANYTHING, Action.PRODUCE))
-                                ::requireToProduceSomewhere)
+                                .require(Need.PRODUCER_ID))
                 .isInstanceOf(ClusterAuthorizationException.class);
     }
 

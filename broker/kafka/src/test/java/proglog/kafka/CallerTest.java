@@ -18,9 +18,8 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import proglog.named.Need;
 import proglog.named.StoredRules;
-import proglog.named.v1.RuleEntry;
-import proglog.security.Action;
 import proglog.security.Subject;
 
 /// Which requests a single rule admits.
@@ -31,36 +30,24 @@ final class CallerTest {
     private static final Map<String, Consumer<Caller>> REQUESTS =
             Map.ofEntries(
                     request("metadata", one -> one.requireToSee("a")),
-                    request("produce", one -> one.requireOnTopic("a", Action.PRODUCE)),
-                    request("fetch", one -> one.requireOnTopic("a", Action.CONSUME)),
-                    request(
-                            "settings",
-                            one ->
-                                    one.requireOnTopic(
-                                            "a", RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS)),
-                    request(
-                            "create",
-                            one ->
-                                    one.requireOnClusterOrTopic(
-                                            "a", RuleEntry.Operation.OPERATION_CREATE)),
-                    request("move", one -> one.requireToMove("a")),
-                    request("move-some", Caller::requireToMoveSome),
-                    request("configure", Caller::requireToConfigureCluster),
-                    request("acls", Caller::requireToAlterCluster),
-                    request("inspect", Caller::requireToInspect),
-                    request("broker-settings", Caller::requireToSeeClusterSettings),
-                    request("replicate", Caller::requireToReplicate),
-                    request("producer-id", Caller::requireToProduceSomewhere),
-                    request("see-group", one -> one.requireToSeeGroup("a")),
-                    request("join", one -> one.requireOnGroup("a", Action.CONSUME)),
-                    request("delete-group", one -> one.requireOnGroup("a", Action.MANAGE)),
-                    request(
-                            "configure-group",
-                            one ->
-                                    one.requireOnGroup(
-                                            "a", RuleEntry.Operation.OPERATION_ALTER_CONFIGS)),
-                    request("transact", one -> one.requireOnTransaction("a")),
-                    request("see-transaction", one -> one.requireToSeeTransaction("a")));
+                    request("produce", one -> one.require(Need.PRODUCE, "a")),
+                    request("fetch", one -> one.require(Need.CONSUME, "a")),
+                    request("settings", one -> one.require(Need.SEE_TOPIC_SETTINGS, "a")),
+                    request("create", one -> one.require(Need.CREATE_TOPIC, "a")),
+                    request("move", one -> one.require(Need.MOVE_TOPIC, "a")),
+                    request("move-some", one -> one.require(Need.MOVE_SOME_TOPIC)),
+                    request("configure", one -> one.require(Need.CONFIGURE_BROKER)),
+                    request("acls", one -> one.require(Need.CHANGE_ACCESS)),
+                    request("inspect", one -> one.require(Need.SEE_CLUSTER)),
+                    request("broker-settings", one -> one.require(Need.SEE_BROKER_SETTINGS)),
+                    request("replicate", one -> one.require(Need.REPLICATE)),
+                    request("producer-id", one -> one.require(Need.PRODUCER_ID)),
+                    request("see-group", one -> one.require(Need.SEE_GROUP, "a")),
+                    request("join", one -> one.require(Need.USE_GROUP, "a")),
+                    request("delete-group", one -> one.require(Need.DELETE_GROUP, "a")),
+                    request("configure-group", one -> one.require(Need.CONFIGURE_GROUP, "a")),
+                    request("transact", one -> one.require(Need.TRANSACT, "a")),
+                    request("see-transaction", one -> one.require(Need.SEE_TRANSACTION, "a")));
 
     private static Map.Entry<String, Consumer<Caller>> request(
             String name, Consumer<Caller> check) {
@@ -106,7 +93,7 @@ final class CallerTest {
         Caller caller = with(object, action);
 
         assertThat(admitted(caller)).containsExactlyInAnyOrder(requests.split(" ", -1));
-        assertThat(caller.listsEverything()).isEqualTo(requests.contains("inspect"));
+        assertThat(caller.has(Need.LIST_EVERYTHING)).isEqualTo(requests.contains("inspect"));
     }
 
     @Test
@@ -114,22 +101,20 @@ final class CallerTest {
         Caller caller = with("transactions/a*", "produce");
         String longest = "a".repeat(Limits.TRANSACTIONAL_ID_CHARACTERS);
 
-        caller.requireOnTransaction(longest);
+        caller.require(Need.TRANSACT, longest);
 
-        assertThat(caller.seesTransaction(longest)).isTrue();
-        assertThat(caller.seesTransaction(longest + "a")).isFalse();
+        assertThat(caller.has(Need.SEE_TRANSACTION, longest)).isTrue();
+        assertThat(caller.has(Need.SEE_TRANSACTION, longest + "a")).isFalse();
     }
 
     @Test
     void aDenialNamesTheRuleThatIsMissing() {
         Caller caller = with("logs/b", "consume");
 
-        assertThatThrownBy(() ->
-                        caller.requireOnTopic("a", RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS))
+        assertThatThrownBy(() -> caller.require(Need.SEE_TOPIC_SETTINGS, "a"))
                 .isInstanceOf(TopicAuthorizationException.class)
                 .hasMessageEndingWith("'logs/a' describe-configs");
-        assertThatThrownBy(() ->
-                        caller.requireOnGroup("a", RuleEntry.Operation.OPERATION_ALTER_CONFIGS))
+        assertThatThrownBy(() -> caller.require(Need.CONFIGURE_GROUP, "a"))
                 .isInstanceOf(GroupAuthorizationException.class)
                 .hasMessageEndingWith("'groups/a' alter-configs");
     }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import proglog.named.v1.RuleEntry.Operation;
+import proglog.named.Need;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
@@ -46,7 +46,7 @@ final class ReauthorizationTest {
                 Reauthorization.around(
                         channel,
                         () -> {
-                            caller.requireOnClusterOrTopic(topic, Operation.OPERATION_CREATE);
+                            caller.require(Need.CREATE_TOPIC, topic);
                             meanwhile.run();
                             return broker.create(topic, Map.of());
                         });

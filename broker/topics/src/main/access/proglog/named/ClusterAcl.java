@@ -97,8 +97,8 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
         return Mandate.under(check, work);
     }
 
-    /// Stored rules allow an action only if they allow all its operations, and do not deny
-    /// describing the resource, without which Kafka's clients could not use it.
+    /// Stored rules allow an action only if they allow all its operations. A request needs less:
+    /// see the table of permissions.
     @Override
     public boolean permits(Subject subject, String object, Action action) {
         return object.equals(ANYTHING)
@@ -121,21 +121,41 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
 
     /// In `object`, the name `*` asks for all resources of the type.
     Decision decide(Subject subject, String object, Action action) {
-        Optional<Permission> needed = Permission.of(object, action);
-        return withFile(
-                needed.map(one -> stored(subject, one, one.name(object))).orElse(Decision.NO_RULE),
-                () -> file.permits(subject, object, action),
-                () -> denies(subject, object, action));
+        Decision ofRules =
+                Permission.of(object, action)
+                        .map(one ->
+                                stored(
+                                        subject,
+                                        one,
+                                        matching(subject, one.resource(), one.name(object))))
+                        .orElse(Decision.NO_RULE);
+        return withFile(ofRules, subject, object, action);
     }
 
-    private Decision stored(Subject subject, Permission needed, String name) {
-        List<Rule> rules = matching(subject, needed.resource(), name);
+    /// Whether rules allow the whole `action` on the resource `name`, and no stored rule denies
+    /// `operation` there. Denials of the action's other operations do not count. The name `*` asks
+    /// for all resources of the type.
+    boolean allowsByAction(
+            Subject subject, Resource resource, String name, Action action, Operation operation) {
+        List<Rule> rules = matching(subject, resource, name);
+        if (RuleIndex.decide(rules, origin, operation).isStoredDenial()) {
+            return false;
+        }
+        String object = Permission.on(resource).getFirst().object(name);
+        Decision ofRules =
+                Permission.of(object, action)
+                        .map(one -> stored(subject, one, withoutDenials(rules)))
+                        .orElse(Decision.NO_RULE);
+        return withFile(ofRules, subject, object, action).isAllowed();
+    }
+
+    private static List<Rule> withoutDenials(List<Rule> rules) {
+        return rules.stream().filter(rule -> !rule.entry().getDenies()).toList();
+    }
+
+    private Decision stored(Subject subject, Permission needed, List<Rule> rules) {
         if (rules.isEmpty()) {
             return Decision.NO_RULE;
-        }
-        Decision describing = RuleIndex.decide(rules, origin, OPERATION_DESCRIBE);
-        if (needed.hasNames() && describing.isStoredDenial()) {
-            return describing;
         }
         return needed.operations().stream()
                 .map(operation ->
@@ -144,6 +164,13 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
                                 : RuleIndex.decide(rules, origin, operation))
                 .reduce(Decision::and)
                 .orElseThrow();
+    }
+
+    private Decision withFile(Decision stored, Subject subject, String object, Action action) {
+        return withFile(
+                stored,
+                () -> file.permits(subject, object, action),
+                () -> denies(subject, object, action));
     }
 
     /// The stored rules that bear on `name`, whatever their origin is; `*` stands for all names.
@@ -157,9 +184,7 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
         List<Rule> rules = rules().on(subject, resource, name);
         boolean isOfCluster =
                 resource == RESOURCE_CLUSTER || resource == Resource.RESOURCE_PASSWORD_HASHES;
-        return isOfCluster && file.isAdministrator(subject)
-                ? rules.stream().filter(rule -> !rule.entry().getDenies()).toList()
-                : rules;
+        return isOfCluster && file.isAdministrator(subject) ? withoutDenials(rules) : rules;
     }
 
     private Decision onClusterOr(Subject subject, List<Rule> ofTopic, Operation operation) {
@@ -217,11 +242,15 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
 
     /// Whether some topic, which need not exist, is open to `action` of `subject`.
     public boolean permitsOnSomeTopic(Subject subject, Action action) {
+        return isSomeTopicOpen(subject, action, name -> permits(subject, LOGS + name, action));
+    }
+
+    /// Whether `isOpen` holds for one of the topics on which a rule may allow `action`.
+    boolean isSomeTopicOpen(Subject subject, Action action, Predicate<String> isOpen) {
         Stream<String> ofRules =
                 allowing(subject)
                         .filter(rule -> rule.getResource() == RESOURCE_TOPIC)
                         .map(rule -> rule.getName() + (rule.getIsPrefix() ? OTHER : ""));
-        Predicate<String> isOpen = name -> permits(subject, LOGS + name, action);
         if (Stream.concat(Stream.of(OTHER), ofRules).anyMatch(isOpen)) {
             return true;
         }

@@ -3,6 +3,7 @@ package proglog.named;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALL;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_CREATE;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_DELETE;
+import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
 
 import java.util.List;
@@ -83,8 +84,21 @@ final class Explanation {
                 .toList();
     }
 
-    /// Sentences about the rules that would count for another origin.
+    /// Sentences about what else bears on the request.
     List<String> notes() {
+        return Stream.concat(hidingRules(), rulesOfOthers()).toList();
+    }
+
+    // A client asks where a resource is before it uses the resource.
+    private Stream<String> hidingRules() {
+        Decision describing = decide(OPERATION_DESCRIBE);
+        return Permission.hasNames(resource) && describing.isStoredDenial() && isAllowed()
+                ? quoted(describing.rules())
+                        .map("%s denies describe, without which most clients fail"::formatted)
+                : Stream.empty();
+    }
+
+    private Stream<String> rulesOfOthers() {
         List<RuleEntry> elsewhere =
                 acl.matching(subject, resource, name).stream()
                         .filter(rule -> !rule.appliesTo(origin))
@@ -93,9 +107,7 @@ final class Explanation {
                                         || operations.stream().anyMatch(rule::covers))
                         .map(Rule::entry)
                         .toList();
-        return quoted(elsewhere)
-                .map("%s is for another host or distinguished name"::formatted)
-                .toList();
+        return quoted(elsewhere).map("%s is for another host or distinguished name"::formatted);
     }
 
     private Stream<Finding> findings() {

@@ -31,7 +31,7 @@ record FileRules(Authorizer file) {
     }
 
     /// The partition of all groups stores the transactional ids, too, so such a subject has those.
-    boolean managesAllGroups(Subject subject) {
+    private boolean managesAllGroups(Subject subject) {
         return file.permits(subject, GROUPS + "*", Action.MANAGE);
     }
 
@@ -41,31 +41,37 @@ record FileRules(Authorizer file) {
 
     /// The permissions of which the file must have one for `operation`.
     static List<Permission> granting(Resource resource, Operation operation) {
-        return Permission.on(resource).stream()
-                .filter(one ->
-                        one.operations().contains(operation)
-                                || operation == OPERATION_DESCRIBE
-                                || operation == OPERATION_DESCRIBE_CONFIGS
-                                || (operation == OPERATION_ALTER_CONFIGS
-                                        && one.action() == Action.MANAGE))
-                .toList();
+        return Permission.on(resource).stream().filter(one -> grants(one, operation)).toList();
     }
 
+    private static boolean grants(Permission one, Operation operation) {
+        return one.operations().contains(operation)
+                || operation == OPERATION_DESCRIBE
+                || operation == OPERATION_DESCRIBE_CONFIGS
+                || (operation == OPERATION_ALTER_CONFIGS && one.action() == Action.MANAGE);
+    }
+
+    // Produce and Fetch call this method and the next for each partition, so both use no stream.
     boolean allows(Subject subject, Resource resource, String name, Operation operation) {
-        return granting(resource, operation).stream()
-                .anyMatch(one -> permits(subject, one.object(name), one.action()));
+        for (Permission one : Permission.on(resource)) {
+            if (grants(one, operation) && permits(subject, one.object(name), one.action())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Whether the file denies the action that has `operation`, or all actions if none has it.
     boolean denies(Subject subject, Resource resource, String name, Operation operation) {
         List<Permission> all = Permission.on(resource);
-        List<Permission> own =
-                all.stream().filter(one -> one.operations().contains(operation)).toList();
+        for (Permission one : all) {
+            if (one.operations().contains(operation)) {
+                return file.denies(subject, one.object(name), one.action());
+            }
+        }
         return !all.isEmpty()
-                && (own.isEmpty() ? all : own)
-                        .stream()
-                                .allMatch(one ->
-                                        file.denies(subject, one.object(name), one.action()));
+                && all.stream()
+                        .allMatch(one -> file.denies(subject, one.object(name), one.action()));
     }
 
     /// The entries of the file, and those that they imply.

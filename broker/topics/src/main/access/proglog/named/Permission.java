@@ -135,7 +135,8 @@ record Permission(Resource resource, String object, Action action, List<Operatio
 
     /// Whether there can be several resources of this type.
     static boolean hasNames(Resource resource) {
-        return on(resource).stream().allMatch(Permission::hasNames);
+        List<Permission> all = on(resource);
+        return all.isEmpty() || all.getFirst().hasNames();
     }
 
     boolean hasNames() {

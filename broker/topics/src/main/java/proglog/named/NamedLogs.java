@@ -7,7 +7,6 @@ import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +39,6 @@ import proglog.named.v1.LogState;
 import proglog.observability.Telemetry;
 import proglog.security.Action;
 import proglog.security.Authorizer;
-import proglog.security.Subject;
 
 /// The partitions of a node. The node joins its cluster with an engine of [#around], and then calls
 /// [#start]. Thread-safe, except [#start] and [#close].
@@ -165,24 +163,9 @@ public final class NamedLogs implements AutoCloseable {
         nodes.serve(all.transactionCalls());
         nodes.serve(pinned);
         new BackgroundWork(started, all, parts).start(defaultLog, pinned, watch);
-        ClusterAcl acl = ClusterAcl.of(rules);
         var changes = new TopicChanges(started, Optional.of(new Combiner<>()));
         return new LogsService(
-                started,
-                call ->
-                        new Administration(
-                                changes,
-                                acl,
-                                seesId(acl),
-                                acl.file()::managesAllGroups,
-                                positions,
-                                call));
-    }
-
-    private static Predicate<String> seesId(ClusterAcl acl) {
-        ClusterAcl inCall = acl.inCall();
-        Subject caller = CallerPermissions.inCall(acl).caller();
-        return id -> inCall.seesTransaction(caller, id);
+                started, call -> new Administration(changes, rules, positions, call));
     }
 
     /// The service `cluster.v1.Cluster` for clients of the default log, in which a follower
@@ -248,17 +231,14 @@ public final class NamedLogs implements AutoCloseable {
         return topics.orElseThrow(() -> new LogUnavailableException("the node is starting"));
     }
 
-    /// The permissions that the methods of the services require, for
-    /// [proglog.security.Security#guard].
+    /// The actions of the methods of a node's services, for [proglog.security.Security#guard].
     public static Map<String, List<Action>> actions() {
-        Map<String, List<Action>> actions = new HashMap<>(LogsService.actions());
-        actions.putAll(AccessService.actions());
-        return actions;
+        return CallGate.actions();
     }
 
     /// The ACL object of a call to any service of a node.
     public static String object(String method, Metadata headers) {
-        return AccessService.object(method).orElseGet(() -> LogsService.object(method, headers));
+        return CallGate.object(method, headers);
     }
 
     /// What an operator should know even if [#starting] has found no problem: which partitions
@@ -330,7 +310,13 @@ public final class NamedLogs implements AutoCloseable {
     /// the ACL.
     public ListGroupsResponse groups(
             ListGroupsRequest request, BiPredicate<String, Action> permits, Deadline deadline) {
-        return new GroupListing(routes(), permits).page(request, deadline);
+        return groups(request, Permissions.by(permits), deadline);
+    }
+
+    /// A page of the consumer groups that `caller` may see.
+    public ListGroupsResponse groups(
+            ListGroupsRequest request, Permissions caller, Deadline deadline) {
+        return new GroupListing(routes(), caller).page(request, deadline);
     }
 
     /// The envelopes in this node's replica of the partition `name`, for reading without a network

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import proglog.Deadline;
 import proglog.OutcomeUnknownException;
@@ -35,9 +34,7 @@ import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.PositionChange;
-import proglog.security.Action;
 import proglog.security.Authorizer;
-import proglog.security.Subject;
 import proglog.v1.GetServersRequest;
 import proglog.v1.GetServersResponse;
 
@@ -48,24 +45,15 @@ final class Administration extends LogsGrpc.LogsImplBase {
     private final ReplicaContext node;
     private final TopicChanges changes;
     private final CallerPermissions permissions;
-    private final Predicate<String> seesId; // of a transaction
-    private final Predicate<Subject> ownsGroups; // see GroupsGuard.checkDiscard
     private final DefaultLogService defaultLog;
     private final Calls call;
 
     Administration(
-            TopicChanges changes,
-            Authorizer rules,
-            Predicate<String> seesId,
-            Predicate<Subject> ownsGroups,
-            DefaultLogService defaultLog,
-            Calls call) {
+            TopicChanges changes, Authorizer rules, DefaultLogService defaultLog, Calls call) {
         this.routes = changes.routes();
         this.node = routes.node();
         this.changes = changes;
         this.permissions = CallerPermissions.inCall(rules);
-        this.seesId = seesId;
-        this.ownsGroups = ownsGroups;
         this.defaultLog = defaultLog;
         this.call = call;
     }
@@ -80,9 +68,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
 
     private <A> void manage(
             MethodDescriptor<?, A> method, StreamObserver<A> responses, Supplier<A> change) {
-        Calls.respond(
-                responses,
-                () -> permissions.managing(LogsService.object(call.name()), method, change));
+        Calls.respond(responses, () -> permissions.changing(method, call.name(), change));
     }
 
     private <A> void discard(
@@ -98,9 +84,10 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     private void requireToDiscard(MethodDescriptor<?, ?> method) {
-        permissions.require(
-                LogsService.object(call.name()), Action.MANAGE, method.getFullMethodName());
-        GroupsGuard.checkDiscard(call.name(), permissions, ownsGroups, method.getFullMethodName());
+        permissions.requireToCall(method, call.name());
+        if (call.name().equals(PartitionNames.GROUPS)) {
+            permissions.require(Need.DISCARD_GROUPS, "", method);
+        }
     }
 
     private LogInfo create(CreateLogRequest request, Deadline deadline) {
@@ -266,11 +253,12 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     private LogInfo described(LogState partition) {
-        return descriptions().of(partition);
+        return permissions.all().shown(descriptions().of(partition));
     }
 
     private Descriptions descriptions() {
-        return Descriptions.ask(node.reports()).shownTo(seesId);
+        return Descriptions.ask(node.reports())
+                .shownTo(id -> permissions.all().has(Need.SEE_TRANSACTION, id));
     }
 
     @Override
@@ -288,13 +276,8 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     Map<String, LogState> all = known.partitions();
                     List<LogInfo> shown =
                             node.listing().of(all, descriptions()).stream()
-                                    .filter(partition ->
-                                            CallerPermissions.SEEING.stream()
-                                                    .anyMatch(action ->
-                                                            permissions.permits(
-                                                                    PartitionNames.object(
-                                                                            partition.getName()),
-                                                                    action)))
+                                    .filter(this::sees)
+                                    .map(permissions.all()::shown)
                                     .toList();
                     return ListLogsResponse.newBuilder()
                             .addAllLogs(shown)
@@ -302,6 +285,10 @@ final class Administration extends LogsGrpc.LogsImplBase {
                             .setIsStale(known.isStale())
                             .build();
                 });
+    }
+
+    private boolean sees(LogInfo partition) {
+        return permissions.all().hasOnPartition(Need.SEE_TOPIC, partition.getName());
     }
 
     @Override
@@ -317,7 +304,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
         Calls.respond(
                 responses,
                 () ->
-                        new GroupListing(routes, permissions::permits)
+                        new GroupListing(routes, permissions.all())
                                 .page(request, LogService.deadline()));
     }
 

@@ -26,7 +26,6 @@ import proglog.named.v1.RebalanceRequest;
 import proglog.named.v1.RebalanceRequest.Step;
 import proglog.named.v1.RebalanceResponse;
 import proglog.named.v1.RebalanceResponse.Move;
-import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.LogText;
 
@@ -61,7 +60,7 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
                 responses,
                 () ->
                         CallerPermissions.inCall(rules)
-                                .managing(Authorizer.LOGS + "*", method, change));
+                                .changing(method, Permission.ANY_NAME, change));
     }
 
     private RebalanceResponse rebalance(RebalanceRequest request, Deadline deadline) {
@@ -149,10 +148,7 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
     static void requirePermission(
             CatalogueState all, CallerPermissions permissions, MethodDescriptor<?, ?> method) {
         if (all.containsLogs(PartitionNames.GROUPS)) {
-            permissions.require(
-                    PartitionNames.object(PartitionNames.GROUPS),
-                    Action.MANAGE,
-                    method.getFullMethodName());
+            permissions.requireToCall(method, PartitionNames.GROUPS);
         }
     }
 

@@ -1,5 +1,6 @@
 package proglog.named;
 
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.function.Supplier;
 import proglog.grpc.LogService;
 import proglog.logs.v1.DeleteGroupRequest;
 import proglog.logs.v1.DeleteGroupResponse;
+import proglog.logs.v1.LogsGrpc;
 import proglog.logs.v1.ResetGroupRequest;
 import proglog.logs.v1.ResetGroupResponse;
 import proglog.named.v1.GroupDeletion;
@@ -15,7 +17,6 @@ import proglog.named.v1.GroupReset;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodesGrpc;
 import proglog.named.v1.Proposed;
-import proglog.security.Action;
 
 /// Checks that the caller may change a consumer group, and sends the change to the group
 /// coordinator. The permissions are those of Kafka's port. They are checked after the node has
@@ -24,7 +25,7 @@ record GroupChanges(Routes routes, CallerPermissions permissions) {
 
     ResetGroupResponse reset(ResetGroupRequest request, Supplier<LogState> partition) {
         var _ = routes.current(LogService.deadline());
-        require(GroupListing.object(request.getGroup()), Action.CONSUME, "ResetGroup");
+        require(Need.USE_GROUP, request.getGroup(), LogsGrpc.getResetGroupMethod());
         if (request.getOffset() < 0) {
             throw new IllegalArgumentException("an offset must be below 2^63");
         }
@@ -46,11 +47,11 @@ record GroupChanges(Routes routes, CallerPermissions permissions) {
 
     DeleteGroupResponse delete(DeleteGroupRequest request) {
         Map<String, LogState> partitions = routes.current(LogService.deadline()).partitions();
-        require(GroupListing.object(request.getGroup()), Action.MANAGE, "DeleteGroup");
+        require(Need.DELETE_GROUP, request.getGroup(), LogsGrpc.getDeleteGroupMethod());
         GroupDeletion.Builder deletion = GroupDeletion.newBuilder().setGroup(request.getGroup());
         for (String name : request.getLogsList()) {
             PartitionNames.require(name);
-            require(PartitionNames.object(name), Action.CONSUME, "DeleteGroup");
+            permissions.requireOnPartition(Need.CONSUME, name, LogsGrpc.getDeleteGroupMethod());
             LogState partition = partitions.get(name);
             if (partition == null) {
                 throw Calls.unknown(name);
@@ -67,8 +68,9 @@ record GroupChanges(Routes routes, CallerPermissions permissions) {
         return DeleteGroupResponse.getDefaultInstance();
     }
 
-    private void require(String object, Action action, String method) {
-        permissions.require(object, action, "logs.v1.Logs/" + method);
+    private void require(Need need, String group, MethodDescriptor<?, ?> method) {
+        GroupListing.requireName(group);
+        permissions.require(need, group, method);
     }
 
     private void send(LogState groups, Function<NodesGrpc.NodesBlockingStub, Proposed> call) {

@@ -5,7 +5,6 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.grpc.Reasons;
@@ -16,14 +15,10 @@ import proglog.named.v1.GroupQuery;
 import proglog.named.v1.LiveGroup;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodesGrpc;
-import proglog.security.Action;
-import proglog.security.Authorizer;
 import proglog.security.LogText;
 
 /// Reads the consumer groups from their coordinator, and keeps what one caller may see.
-///
-/// @param permits whether the ACL allows the caller an action on an object
-record GroupListing(Routes routes, BiPredicate<String, Action> permits) {
+record GroupListing(Routes routes, Permissions caller) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
     private static final int MAX_NAME = 255; // the ACL caches its decision for each name
@@ -71,34 +66,30 @@ record GroupListing(Routes routes, BiPredicate<String, Action> permits) {
         }
     }
 
-    /// The object of the group `name` in the ACL.
-    static String object(String name) {
+    static void requireName(String name) {
         if (name.length() > MAX_NAME) {
             throw new IllegalArgumentException(
                     "the name of a group has at most %s characters".formatted(MAX_NAME));
         }
-        return Authorizer.GROUPS + name;
     }
 
     private void requireVisible(String name) {
-        String object = object(name);
+        requireName(name);
         if (!name.isEmpty() && !seesGroup(name)) {
             throw Status.PERMISSION_DENIED
                     .withDescription(
-                            "the ACL grants neither consume nor manage on " + LogText.of(object))
+                            "the ACL grants neither consume nor manage on "
+                                    + LogText.of(Need.SEE_GROUP.object(name)))
                     .asRuntimeException();
         }
     }
 
     private boolean seesGroup(String name) {
-        return permits.test(Authorizer.GROUPS + name, Action.CONSUME)
-                || permits.test(Authorizer.GROUPS + name, Action.MANAGE);
+        return caller.has(Need.SEE_GROUP, name);
     }
 
     private boolean seesPartition(LogState partition) {
-        return CallerPermissions.SEEING.stream()
-                .anyMatch(
-                        action -> permits.test(PartitionNames.object(partition.getName()), action));
+        return caller.hasOnPartition(Need.SEE_TOPIC, partition.getName());
     }
 
     private GroupPage read(LogState store, GroupQuery query, Deadline deadline) {

@@ -3,13 +3,9 @@ package proglog.named;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import proglog.logs.v1.ConfigureLogRequest;
 import proglog.logs.v1.DeleteLogRequest;
 import proglog.logs.v1.Retention;
-import proglog.security.Action;
-import proglog.security.Authorizer;
-import proglog.security.Subject;
 
 /// Rejects what clients must not do to the partition of the consumer groups. That partition has no
 /// records, so it looks empty and unused, but every committed offset is in it.
@@ -64,19 +60,6 @@ final class GroupsGuard {
         if (partition.equals(PartitionNames.GROUPS)
                 && request.getSettingsCount() + request.getDeletedSettingsCount() > 0) {
             throw new IllegalArgumentException(INTERNAL + ", and takes no settings");
-        }
-    }
-
-    /// That partition also has all transactions, so no stored rule on groups may discard it.
-    ///
-    /// @param ownsGroups whether a subject that is no administrator may
-    static void checkDiscard(
-            String partition,
-            CallerPermissions caller,
-            Predicate<Subject> ownsGroups,
-            String method) {
-        if (partition.equals(PartitionNames.GROUPS) && !ownsGroups.test(caller.caller())) {
-            caller.require(Authorizer.ACCESS, Action.MANAGE, method);
         }
     }
 

@@ -18,7 +18,6 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import proglog.named.v1.AccessChanged;
-import proglog.named.v1.AccessGrpc;
 import proglog.named.v1.ChangeRulesRequest;
 import proglog.named.v1.ChangeUserRequest;
 import proglog.named.v1.CheckAccessRequest;
@@ -31,8 +30,6 @@ import proglog.named.v1.Registry;
 import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleLine;
 import proglog.named.v1.UserEntry;
-import proglog.security.Action;
-import proglog.security.Authorizer;
 import proglog.security.TestCalls;
 
 /// The calls of `proglog user` and `proglog acl`, down to the catalogue of a single node.
@@ -262,19 +259,6 @@ final class AccessServiceTest {
                 .hasMessageStartingWith("PERMISSION_DENIED");
         caller = "bob";
         assertThatThrownBy(this::list).hasMessageStartingWith("PERMISSION_DENIED");
-    }
-
-    @Test
-    void thePortAdmitsOnlyAnAdministratorToAChange() {
-        String reads = AccessGrpc.getListAccessMethod().getFullMethodName();
-        String changes = AccessGrpc.getChangeUserMethod().getFullMethodName();
-
-        assertThat(AccessService.actions())
-                .containsEntry(reads, List.of(Action.INSPECT))
-                .containsEntry(changes, List.of(Action.MANAGE));
-        assertThat(AccessService.object(reads)).contains(Authorizer.ANYTHING);
-        assertThat(AccessService.object(changes)).contains(Authorizer.ACCESS);
-        assertThat(AccessService.object("log.v1.Log/Produce")).isEmpty();
     }
 
     @Test

@@ -18,7 +18,7 @@ final class BalancerServiceTest {
 
         @Override
         public boolean permits(Subject subject, String object, Action action) {
-            return object.startsWith(LOGS);
+            return object.startsWith(LOGS) && !object.equals(ACCESS);
         }
 
         @Override
@@ -30,7 +30,7 @@ final class BalancerServiceTest {
     @Test
     void auditsACallerWhoMayNotMoveThePartitionOfTheGroups() {
         CallerPermissions permissions =
-                new CallerPermissions(new OnlyTopics(), new Subject("mover"));
+                new CallerPermissions(Permissions.of(new OnlyTopics(), new Subject("mover")));
         CatalogueState all =
                 CatalogueState.newBuilder()
                         .putLogs(PartitionNames.GROUPS, LogState.getDefaultInstance())
@@ -41,7 +41,9 @@ final class BalancerServiceTest {
                     CatalogueState.getDefaultInstance(), permissions, method);
 
             assertThatThrownBy(() -> BalancerService.requirePermission(all, permissions, method))
-                    .hasMessage("PERMISSION_DENIED: mover is not permitted to manage groups/*");
+                    .hasMessage(
+                            "PERMISSION_DENIED: mover is not permitted to manage groups/*; proglog"
+                                    + " acl check says why");
             assertThat(audit.lines())
                     .containsOnlyOnce(
                             "INFO denied subject=\"mover\" action=manage object=\"groups/*\""

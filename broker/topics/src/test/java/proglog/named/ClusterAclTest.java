@@ -107,10 +107,10 @@ final class ClusterAclTest {
     }
 
     @Test
-    void aDenialOfDescribeDeniesEveryActionButNoOtherOperation() {
+    void aDenialOfDescribeDeniesNoOtherOperation() {
         ClusterAcl acl = acl(rules("app logs/a all", "app logs/a deny describe"));
 
-        assertThat(acl.permits(APP, "logs/a", Action.CONSUME)).isFalse();
+        assertThat(acl.permits(APP, "logs/a", Action.CONSUME)).isTrue();
         assertThat(acl.allows(APP, RESOURCE_TOPIC, "a", OPERATION_READ)).isTrue();
     }
 

@@ -34,7 +34,7 @@ final class ExplanationTest {
                 "ann logs/b manage | allowed by the stored rule 'ann logs/* all'",
                 "bob logs/pay describe | allowed by the stored rule 'User:* logs/pay* consume'",
                 "bob logs/payroll consume | denied by the stored rule 'bob logs/payroll deny all'",
-                "eve logs/payroll consume | denied by the stored rule 'eve logs/payroll deny"
+                "eve logs/payroll describe | denied by the stored rule 'eve logs/payroll deny"
                         + " describe'",
                 "bob logs/b manage | denied because no rule allows delete, alter-configs",
                 "bob logs/pay all | denied because no rule allows write and because no rule allows"
@@ -54,6 +54,15 @@ final class ExplanationTest {
                         (found.isAllowed() ? "allowed " : "denied ")
                                 + String.join(" and ", found.reasons(found.isAllowed())))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void notesADenialOfDescribeBesideAnAllowedRequest() {
+        assertThat(check("eve logs/payroll consume").isAllowed()).isTrue();
+        assertThat(check("eve logs/payroll consume").notes())
+                .singleElement()
+                .asString()
+                .contains("'eve logs/payroll deny describe' denies describe");
     }
 
     @Test

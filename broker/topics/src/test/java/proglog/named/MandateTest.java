@@ -72,8 +72,8 @@ final class MandateTest {
     // The port has admitted the call by the rules that the node knows.
     private <T> T asDave(Supplier<T> change) {
         assertThat(acl.permits(DAVE, Authorizer.ACCESS, Action.MANAGE)).isTrue();
-        return new CallerPermissions(acl, DAVE)
-                .managing(Authorizer.ACCESS, AccessGrpc.getChangeRulesMethod(), change);
+        return new CallerPermissions(Permissions.of(acl, DAVE))
+                .changing(AccessGrpc.getChangeRulesMethod(), "", change);
     }
 
     private Optional<LogState> createTopic() {

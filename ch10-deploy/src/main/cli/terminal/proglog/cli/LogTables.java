@@ -155,6 +155,9 @@ final class LogTables {
     /// What its retention and its compaction keep.
     static String kept(LogInfo log) {
         List<String> limits = new ArrayList<>();
+        if (log.getHidesSettings()) {
+            return "(not permitted)";
+        }
         if (log.getRetention().getBytes() != 0) {
             limits.add("up to " + size(log.getRetention().getBytes()));
         }

@@ -135,7 +135,12 @@ record TopicView(String name, List<LogInfo> logs, Predicate<Partition> filter) {
     String json(boolean isStale) {
         ObjectNode topic = JsonNodeFactory.instance.objectNode().put("topic", name);
         topic.put("stale", isStale);
-        new TreeMap<>(logs.getFirst().getSettingsMap()).forEach(topic.putObject("configs")::put);
+        if (logs.getFirst().getHidesSettings()) {
+            topic.putNull("configs");
+        } else {
+            new TreeMap<>(logs.getFirst().getSettingsMap())
+                    .forEach(topic.putObject("configs")::put);
+        }
         ArrayNode partitions = topic.putArray("partitions");
         for (Partition one : shown()) {
             ObjectNode json = partitions.addObject().put("partition", one.number);

@@ -4,12 +4,9 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import proglog.LogUnavailableException;
 import proglog.named.v1.AccessChanged;
 import proglog.named.v1.AccessGrpc;
@@ -25,16 +22,11 @@ import proglog.named.v1.Registry;
 import proglog.named.v1.RuleLine;
 import proglog.named.v1.UserEntry;
 import proglog.security.AclEntry;
-import proglog.security.Action;
-import proglog.security.Authorizer;
 import proglog.security.Subject;
 
 /// The service `named.v1.Access`, for `proglog user` and `proglog acl`. Thread-safe.
 final class AccessService extends AccessGrpc.AccessImplBase {
 
-    private static final String LIST = AccessGrpc.getListAccessMethod().getFullMethodName();
-    private static final String CHECK = AccessGrpc.getCheckAccessMethod().getFullMethodName();
-    private static final Set<String> READING = Set.of(LIST, CHECK);
     private static final String[] ACL_FILES = {"ACL model file", "ACL policy file"};
     private static final String USERS_FILE = "users file";
 
@@ -46,27 +38,6 @@ final class AccessService extends AccessGrpc.AccessImplBase {
         this.stored = stored;
         this.acl = acl;
         this.node = node;
-    }
-
-    static Map<String, List<Action>> actions() {
-        return AccessGrpc.getServiceDescriptor().getMethods().stream()
-                .map(MethodDescriptor::getFullMethodName)
-                .collect(
-                        Collectors.toMap(
-                                method -> method,
-                                method ->
-                                        List.of(
-                                                READING.contains(method)
-                                                        ? Action.INSPECT
-                                                        : Action.MANAGE)));
-    }
-
-    /// The object of `method`, if this service has it. The methods that read check their caller
-    /// themselves.
-    static Optional<String> object(String method) {
-        return method.startsWith(AccessGrpc.SERVICE_NAME + "/")
-                ? Optional.of(READING.contains(method) ? Authorizer.ANYTHING : Authorizer.ACCESS)
-                : Optional.empty();
     }
 
     private static Subject caller() {
@@ -85,17 +56,15 @@ final class AccessService extends AccessGrpc.AccessImplBase {
     }
 
     // Returns whether the node has caught up. If it has, the check sees the current rules.
-    private boolean refreshFor(String method) {
-        Subject caller = caller();
+    private boolean refreshFor(MethodDescriptor<?, ?> method) {
+        var _ = caller();
         boolean isCurrent = stored.refresh();
-        if (!acl.inCall().permits(caller, Authorizer.ACCESS, Action.MANAGE)) {
-            CallerPermissions.inCall(acl).require(Authorizer.EVERYTHING, Action.INSPECT, method);
-        }
+        CallerPermissions.inCall(acl).require(Need.SEE_ACCESS, "", method);
         return isCurrent;
     }
 
     private ListAccessResponse list(ListAccessRequest request) {
-        boolean isStale = !refreshFor(LIST);
+        boolean isStale = !refreshFor(AccessGrpc.getListAccessMethod());
         Registry all = stored.known().orElseGet(stored::current);
         ListAccessResponse.Builder list =
                 ListAccessResponse.newBuilder()
@@ -138,7 +107,7 @@ final class AccessService extends AccessGrpc.AccessImplBase {
     }
 
     private CheckAccessResponse check(RuleLine request) {
-        var _ = refreshFor(CHECK);
+        var _ = refreshFor(AccessGrpc.getCheckAccessMethod());
         if (stored.known().isEmpty()) {
             throw new LogUnavailableException(node + " has not loaded the cluster's rules yet");
         }
@@ -160,7 +129,7 @@ final class AccessService extends AccessGrpc.AccessImplBase {
                 responses,
                 () ->
                         CallerPermissions.inCall(acl)
-                                .managing(Authorizer.ACCESS, method, () -> change.apply(caller()))
+                                .changing(method, "", () -> change.apply(caller()))
                                 .toBuilder()
                                 .addAllWarnings(stored.differences(files))
                                 .build());
