@@ -268,8 +268,15 @@ final class StoredAccessTest {
     }
 
     @Test
-    void everyPortHonoursDenialsAndHosts() throws Exception {
-        List<String> topics = List.of("here", "elsewhere", "denied-here", "denied-elsewhere");
+    void everyPortHonoursDenialsHostsAndNetworks() throws Exception {
+        List<String> topics =
+                List.of(
+                        "here",
+                        "elsewhere",
+                        "denied-here",
+                        "denied-elsewhere",
+                        "near",
+                        "denied-near");
         root.createTopics(topics.stream().map(name -> TestKafka.topic(name, 1)).toList())
                 .all()
                 .get();
@@ -287,14 +294,20 @@ final class StoredAccessTest {
                 allow("*", "denied-here", AclOperation.READ),
                 allow("*", "denied-elsewhere", AclOperation.READ),
                 deny("reader", "denied-here", "127.0.0.1"),
-                deny("reader", "denied-elsewhere", "10.0.0.7"));
+                deny("reader", "denied-elsewhere", "10.0.0.7"),
+                binding(TOPIC, "near", "User:reader", "127.0.0.0/8", AclOperation.READ, ALLOW),
+                deny("reader", "near", "127.0.1.0/24"),
+                allow("reader", "denied-near", AclOperation.READ),
+                deny("reader", "denied-near", "127.0.0.0/8"));
+        assertThatThrownBy(() -> store(deny("reader", "near", "127.0.0.0/33")))
+                .hasCauseInstanceOf(InvalidRequestException.class);
         try (var consumer = kafka.consumer("reader");
                 var producer = kafka.producer("root");
                 Proglog client = agents.connect("reader");
                 HttpClient https = PemClient.in(agents.certificates(), Optional.of("reader"))) {
             for (String topic : topics) {
                 producer.send(new ProducerRecord<>(topic, "x")).get();
-                boolean isOpen = topic.equals("here") || topic.equals("denied-elsewhere");
+                boolean isOpen = Set.of("here", "denied-elsewhere", "near").contains(topic);
                 consumer.assign(List.of(new TopicPartition(topic, 0)));
                 URI record =
                         URI.create(

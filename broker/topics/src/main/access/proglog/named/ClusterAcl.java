@@ -33,7 +33,7 @@ import proglog.security.Subject;
 /// One exception keeps a way back in: no stored denial on the cluster binds a subject that the file
 /// lets change users and rules.
 ///
-/// A stored rule may be limited to a host or to a distinguished name. So each port asks the ACL
+/// A stored rule may be limited to a network or to a distinguished name. So each port asks the ACL
 /// [#from] its client; without that, every such denial applies, and no other such rule does.
 ///
 /// Until the node has loaded the stored rules, only their denials count. As an interceptor, this

@@ -37,7 +37,8 @@ final class Explanation {
             ClusterAcl acl, String node, RuleLine line, List<RuleEntry> query, String name) {
         Principal principal = Principal.typed(line.getPrincipal());
         this.origin =
-                new Origin(Rule.address(query.getFirst().getHost()), principal.certificate(), true);
+                new Origin(
+                        Network.parse(query.getFirst().getHost()), principal.certificate(), true);
         this.acl = acl.from(origin);
         this.node = node;
         this.subject = new Subject(principal.name());
@@ -53,6 +54,10 @@ final class Explanation {
             throw new IllegalArgumentException(
                     "a request has no prefix and is no denial: ask about one name, or about all, as"
                             + " in logs/*");
+        }
+        if (Network.isCidr(query.getFirst().getHost())) {
+            throw new IllegalArgumentException(
+                    "a request comes from one address: give --host an address in the network");
         }
         return new Explanation(acl, node, line, query, query.getFirst().getName());
     }

@@ -9,7 +9,6 @@ import static proglog.named.v1.RuleEntry.Operation.OPERATION_DESCRIBE_CONFIGS;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_READ;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_WRITE;
 
-import java.net.InetAddress;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -17,34 +16,20 @@ import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleEntry.Operation;
 
 /// A stored rule that can match a client, with its principal and its host parsed. Immutable.
-record Rule(RuleEntry entry, Principal principal, Optional<InetAddress> host) {
+record Rule(RuleEntry entry, Principal principal, Optional<Network> host) {
 
     private static final Set<Operation> IMPLYING_DESCRIBE =
             EnumSet.of(OPERATION_READ, OPERATION_WRITE, OPERATION_DELETE, OPERATION_ALTER);
 
     /// Empty if `entry` can match no client. Kafka stores such a binding, too.
     static Optional<Rule> of(RuleEntry entry) {
-        Optional<InetAddress> host = address(entry.getHost());
+        Optional<Network> host = Network.parse(entry.getHost());
         return Principal.of(entry.getPrincipal())
                 .filter(_ -> host.isPresent() || entry.getHost().isEmpty())
                 .map(principal -> new Rule(entry, principal, host));
     }
 
-    /// The IP address that `host` spells. As in Kafka, a host name is never resolved.
-    static Optional<InetAddress> address(String host) {
-        if (host.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            // The JDK also reads 10.1 as 10.0.0.1.
-            return Optional.of(InetAddress.ofLiteral(host))
-                    .filter(found -> host.contains(":") || found.getHostAddress().equals(host));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
-    }
-
-    /// Whether it is limited to a host or a distinguished name.
+    /// Whether it is limited to a host, a network or a distinguished name.
     boolean isLimited() {
         return host.isPresent() || principal.certificate().isPresent();
     }
@@ -53,7 +38,7 @@ record Rule(RuleEntry entry, Principal principal, Optional<InetAddress> host) {
         if (!origin.isKnown()) {
             return entry.getDenies() || !isLimited();
         }
-        return (host.isEmpty() || host.equals(origin.host()))
+        return (host.isEmpty() || origin.host().filter(host.get()::contains).isPresent())
                 && (principal.certificate().isEmpty()
                         || principal.certificate().equals(origin.certificate()));
     }

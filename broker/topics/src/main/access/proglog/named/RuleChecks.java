@@ -41,6 +41,14 @@ final class RuleChecks {
                 Permission.hasNames(rule.getResource())
                         || rule.getName().equals(Permission.CLUSTER_NAME),
                 "the cluster has only the name " + Permission.CLUSTER_NAME);
+        require(
+                !Network.isCidr(rule.getHost()) || Network.parse(rule.getHost()).isPresent(),
+                noHost(rule.getHost()));
+    }
+
+    static String noHost(String host) {
+        return "'%s' is no host of a rule: write an IP address, or a network such as 10.0.0.0/8 or 2001:db8::/32"
+                .formatted(LogText.of(host));
     }
 
     private static void require(boolean holds, String problem) {
@@ -92,8 +100,8 @@ final class RuleChecks {
 
     private static Optional<String> aboutHost(RuleEntry rule) {
         return when(
-                !rule.getHost().isEmpty() && Rule.address(rule.getHost()).isEmpty(),
-                "the host '%s' matches no client: as in Kafka, a host is one IP address"
+                !rule.getHost().isEmpty() && Network.parse(rule.getHost()).isEmpty(),
+                "the host '%s' matches no client: as in Kafka, a host is an IP address or a network"
                         .formatted(LogText.of(rule.getHost())));
     }
 

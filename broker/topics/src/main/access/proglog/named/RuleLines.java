@@ -3,7 +3,6 @@ package proglog.named;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALL;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
 
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,16 +57,10 @@ final class RuleLines {
     }
 
     private static String host(String typed) {
-        return typed.equals(STAR) ? "" : address(typed).getHostAddress();
-    }
-
-    /// The host that a person has typed.
-    static InetAddress address(String typed) {
-        return Rule.address(typed)
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "'%s' is no host of a rule: write one IP address, not a name or a range"
-                                        .formatted(typed)));
+        return typed.equals(STAR)
+                ? ""
+                : Network.plain(typed)
+                        .orElseThrow(() -> new IllegalArgumentException(RuleChecks.noHost(typed)));
     }
 
     private static List<RuleEntry> rules(
@@ -134,7 +127,7 @@ final class RuleLines {
     static RuleEntry plain(RuleEntry rule) {
         RuleEntry.Builder plain = rule.toBuilder();
         Principal.of(rule.getPrincipal()).map(Principal::spelled).ifPresent(plain::setPrincipal);
-        Rule.address(rule.getHost()).map(InetAddress::getHostAddress).ifPresent(plain::setHost);
+        Network.plain(rule.getHost()).ifPresent(plain::setHost);
         return plain.setIsPrefix(rule.getIsPrefix() && Permission.hasNames(rule.getResource()))
                 .build();
     }

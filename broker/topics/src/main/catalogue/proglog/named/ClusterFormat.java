@@ -45,6 +45,9 @@ final class ClusterFormat {
     /// The catalogue allocates the ids of partitions.
     static final int ALLOCATED_IDS = 8;
 
+    /// A rule's host may be a network. A node of the format before ignores such a rule.
+    static final int NETWORKS = ALLOCATED_IDS;
+
     /// The newest format that this node reads.
     static final int OWN = ALLOCATED_IDS;
 

@@ -175,6 +175,29 @@ final class AccessServiceTest {
     }
 
     @Test
+    void aNetworkKeepsOutTheNodesThatWouldIgnoreIt() {
+        add("ann logs/a deny consume from 10.0.0.7");
+        assertThat(catalogue.state().getFormat()).isEqualTo(ClusterFormat.DENIALS);
+
+        add("ann logs/a deny consume from 10.0.0.0/8");
+        assertThat(catalogue.state().getFormat()).isEqualTo(ClusterFormat.NETWORKS);
+    }
+
+    @Test
+    void aNetworkIsCheckedByAddressAndRemovedInAnySpelling() {
+        add("ann logs/a deny consume from 10.0.0.0/24");
+        assertThat(warnings(add("ann logs/a consume from 10.0.0.7/8"))).isEmpty();
+
+        assertThat(check("ann logs/a consume from 10.0.1.1").getIsAllowed()).isTrue();
+        assertThat(check("ann logs/a consume from 10.0.0.1").getReasonsList())
+                .containsExactly("by the stored rule 'ann logs/a deny consume from 10.0.0.0/24'");
+        assertThatThrownBy(() -> check("ann logs/a consume from 10.0.0.0/8"))
+                .hasMessageContaining("one address");
+        assertThat(remove("ann logs/a consume from 10.9.9.9/8").getRemovedList())
+                .containsExactly(TestRules.line("ann logs/a consume from 10.0.0.0/8"));
+    }
+
+    @Test
     void warnsOfAChangeThatAnotherRuleOverrides() {
         assertThat(
                         warnings(
@@ -237,6 +260,7 @@ final class AccessServiceTest {
                         rule.toBuilder().clearOperation(),
                         rule.toBuilder().clearName(),
                         rule.toBuilder().setPrincipal("ann"),
+                        rule.toBuilder().setHost("10.0.0.0/33"),
                         rule.toBuilder().setResource(RuleEntry.Resource.RESOURCE_CLUSTER))) {
             assertThatThrownBy(() -> importRule(invalid))
                     .isInstanceOf(IllegalArgumentException.class);

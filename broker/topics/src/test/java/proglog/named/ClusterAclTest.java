@@ -40,7 +40,7 @@ final class ClusterAclTest {
     }
 
     private static ClusterAcl from(ClusterAcl acl, String host, String... certificate) {
-        return acl.from(new Origin(Rule.address(host), Stream.of(certificate).findAny(), true));
+        return acl.from(new Origin(Network.parse(host), Stream.of(certificate).findAny(), true));
     }
 
     @ParameterizedTest
@@ -149,6 +149,28 @@ final class ClusterAclTest {
         assertThat(from(acl, "10.0.0.7").permits(APP, "logs/a", Action.CONSUME)).isFalse();
         assertThat(from(acl, "10.0.0.7").permits(APP, "logs/b", Action.CONSUME)).isFalse();
         assertThat(from(acl, "10.0.0.8").permits(APP, "logs/b", Action.CONSUME)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.1, true",
+        "10.1.0.1, false",
+        "11.0.0.1, false",
+        "2001:db8::1, true",
+        "2001:db9::1, false"
+    })
+    void aRuleForANetworkAppliesInIt(String client, boolean expected) {
+        ClusterAcl acl =
+                from(
+                        acl(
+                                rules(
+                                        "app logs/a write from 10.0.0.0/8",
+                                        "app logs/a write from 2001:db8::/32",
+                                        "app logs/* deny write from 10.1.0.0/16")),
+                        client);
+
+        assertThat(acl.permits(APP, "logs/a", Action.PRODUCE)).isEqualTo(expected);
+        assertThat(Permissions.of(acl, APP).has(Need.PRODUCER_ID)).isEqualTo(expected);
     }
 
     @Test
@@ -288,7 +310,7 @@ final class ClusterAclTest {
                 "O=shop,CN=a,CN=b logs/a consume",
                 "app logs/a consume from localhost",
                 "app logs/a consume from 10.1",
-                "app logs/a consume from 10.0.0.0/8"
+                "app logs/a consume from 10.0.0.0/33"
             })
     void rejectsALineThatWouldNotDoWhatItSays(String line) {
         assertThatThrownBy(() -> rules(line)).isInstanceOf(IllegalArgumentException.class);

@@ -62,7 +62,8 @@ final class RuleChecksTest {
         assertThat(warnings(READ.toBuilder().setName("a "))).contains("a space at an end");
         assertThat(warnings(READ.toBuilder().setPrincipal("Group:app")))
                 .contains("matches no client");
-        assertThat(warnings(READ.toBuilder().setHost("10.0.0.0/8"))).contains("one IP address");
+        assertThat(warnings(READ.toBuilder().setHost("a.example"))).contains("matches no client");
+        assertThat(RuleChecks.warnings(READ.toBuilder().setHost("10.0.0.0/8").build())).isEmpty();
     }
 
     @Test

@@ -35,6 +35,7 @@ import proglog.named.v1.RuleLine;
             "  ./proglog acl add billing logs/orders produce consume",
             "  ./proglog acl add billing 'groups/billing-*' consume",
             "  ./proglog acl add billing logs/salaries all --deny",
+            "  ./proglog acl add 'User:*' 'logs/*' consume --host 10.0.0.0/8",
             "  ./proglog acl check billing logs/orders produce",
             "  ./proglog acl remove billing logs/orders produce",
             "  ./proglog acl import acls-of-kafka.txt",

@@ -32,7 +32,9 @@ final class RuleCommands {
         @Option(
                 names = "--host",
                 paramLabel = "<ip>",
-                description = "A rule only for clients at this address.")
+                description =
+                        "A rule only for clients at this address, or in a network such as"
+                                + " 10.0.0.0/8.")
         Optional<String> host = Optional.empty();
 
         OfRules(CommandContext context) {
