@@ -1,11 +1,17 @@
 package proglog.security;
 
 import java.util.List;
+import java.util.Optional;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
 
-/// Reads Kafka's spellings of a principal: `User:bob`, `User:CN=bob` and `CN=bob` all name `bob`.
+/// Names the holder of a certificate, and reads Kafka's spellings of a principal.
+///
+/// As in Kafka, a certificate's principal is its distinguished name. If that has exactly one common
+/// name, the common name is the certificate's short name: `User:bob`, `User:CN=bob` and `CN=bob`
+/// all name `bob`, and match `CN=bob,O=shop` too.
 public final class PrincipalName {
 
     /// Stands for every client that has a name.
@@ -13,41 +19,79 @@ public final class PrincipalName {
 
     private static final String USER = "User:";
 
+    // Of a certificate whose distinguished name is empty. Kafka spells it `User:`.
+    private static final String NAMELESS = "(no name)";
+
     private PrincipalName() {}
 
-    /// The name of the [Subject] that `spelled` stands for, or [#EVERYONE]. Throws an
-    /// `IllegalArgumentException` for a distinguished name with more than a common name, because a
-    /// server cannot tell such certificates apart.
+    /// The plainest spelling of `spelled`: a name, a distinguished name as in RFC 2253, or
+    /// [#EVERYONE]. Throws an `IllegalArgumentException` if it can name no client.
     public static String of(String spelled) {
-        if (spelled.equals(EVERYONE)) {
-            return EVERYONE;
+        Subject subject = subject(spelled);
+        return subject.distinguishedName().orElse(subject.name());
+    }
+
+    /// The client that `spelled` stands for. Fails as [#of] does.
+    public static Subject subject(String spelled) {
+        if (spelled.equals(EVERYONE) || spelled.equals(USER)) {
+            return new Subject(spelled.equals(USER) ? NAMELESS : EVERYONE);
         }
         String name = spelled.startsWith(USER) ? spelled.substring(USER.length()) : spelled;
-        String found = name.matches("(?is)(.*[,+] *)?CN *=.*") ? commonName(name) : name;
-        if (found.isBlank() || found.equals(EVERYONE)) {
+        Optional<X500Principal> distinguished = parse(name);
+        if (distinguished.isPresent()) {
+            return subject(distinguished.get());
+        }
+        if (name.matches("(?is)(.*[,+] *)?CN *=.*")) {
+            throw new IllegalArgumentException(
+                    "'%s' is no distinguished name: write one as in CN=bob,O=shop".formatted(name));
+        }
+        if (name.isBlank() || name.equals(EVERYONE)) {
             throw new IllegalArgumentException("'%s' names no client".formatted(spelled));
         }
-        return found;
+        return new Subject(name);
     }
 
-    private static String commonName(String distinguished) {
-        String problem =
-                "only the common name of a certificate counts, so write CN=<name> in place of '%s'"
-                        .formatted(distinguished);
+    /// The holder of a certificate with the name `distinguished`.
+    static Subject subject(X500Principal distinguished) {
+        String whole = distinguished.getName();
+        if (whole.isEmpty()) {
+            return new Subject(NAMELESS);
+        }
+        Optional<String> common = shortName(distinguished);
+        return common.isPresent() && hasOneAttribute(whole)
+                ? new Subject(common.get())
+                : new Subject(common.orElse(whole), Optional.of(whole));
+    }
+
+    // A common name that spells another principal must not get that principal's permissions.
+    private static Optional<String> shortName(X500Principal distinguished) {
+        try {
+            return Optional.of(Subject.of(distinguished).name())
+                    .filter(name -> !name.equals(EVERYONE) && !name.equals(NAMELESS))
+                    .filter(name -> parse(name).isEmpty());
+        } catch (IllegalArgumentException _) { // it has no common name, or several
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<X500Principal> parse(String name) {
+        try {
+            return name.contains("=") ? Optional.of(new X500Principal(name)) : Optional.empty();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean hasOneAttribute(String distinguished) {
         try {
             List<Rdn> parts = new LdapName(distinguished).getRdns();
-            if (parts.size() == 1
-                    && parts.getFirst().size() == 1
-                    && parts.getFirst().getValue() instanceof String name) {
-                return name;
-            }
-        } catch (InvalidNameException malformed) {
-            throw new IllegalArgumentException(problem, malformed);
+            return parts.size() == 1 && parts.getFirst().size() == 1;
+        } catch (InvalidNameException _) {
+            return false;
         }
-        throw new IllegalArgumentException(problem);
     }
 
-    /// The same, but `spelled` itself if it names no client.
+    /// The same as [#of], but `spelled` itself if it names no client.
     static String orSame(String spelled) {
         try {
             return of(spelled);

@@ -15,8 +15,8 @@ import javax.net.ssl.SSLSession;
 /// Reads the [Subject] of a call from the client's certificate, which the TLS handshake has
 /// verified, and makes it available as [Subject#current()].
 ///
-/// A call without TLS, or without a name in a certificate, ends as `UNAUTHENTICATED`. An open
-/// method needs TLS, but no certificate. Immutable.
+/// A call without TLS, or without a certificate, ends as `UNAUTHENTICATED`. An open method needs
+/// TLS, but no certificate. Immutable.
 public final class Authentication implements ServerInterceptor {
 
     @Override
@@ -28,11 +28,11 @@ public final class Authentication implements ServerInterceptor {
         }
         Subject subject;
         try {
-            subject = Subject.of(certificateOf(session).getSubjectX500Principal());
-        } catch (IllegalArgumentException noName) {
+            subject = Subject.certified(certificateOf(session));
+        } catch (IllegalArgumentException noCertificate) {
             return isOpen(call)
                     ? next.startCall(call, headers)
-                    : deny(call, String.valueOf(noName.getMessage()));
+                    : deny(call, String.valueOf(noCertificate.getMessage()));
         }
         return Contexts.interceptCall(subject.in(Context.current()), call, headers, next);
     }

@@ -15,10 +15,11 @@ import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 import proglog.Task;
 
-/// The client of a call, named by the common name in its certificate.
+/// The client of a call. Two subjects with one name are equal.
 ///
-/// The name may hold any character. Print it with [#toString()], which escapes it.
-public record Subject(String name) {
+/// @param name may hold any character; print it with [#toString()], which escapes it
+/// @param distinguishedName of its certificate, unless that has only the common name `name`
+public record Subject(String name, Optional<String> distinguishedName) {
 
     private static final Context.Key<Subject> CURRENT = Context.key("proglog.subject");
 
@@ -26,6 +27,16 @@ public record Subject(String name) {
         if (name.isBlank()) {
             throw new IllegalArgumentException("a subject needs a name");
         }
+    }
+
+    /// A subject without a distinguished name.
+    public Subject(String name) {
+        this(name, Optional.empty());
+    }
+
+    /// The holder of `certificate`, whatever its name consists of: see [PrincipalName].
+    public static Subject certified(X509Certificate certificate) {
+        return PrincipalName.subject(certificate.getSubjectX500Principal());
     }
 
     /// The subject of the current call; empty outside of a call, and in a call that needs no
@@ -89,6 +100,16 @@ public record Subject(String name) {
     /// `context` with this subject as the current one.
     Context in(Context context) {
         return context.withValue(CURRENT, this);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Subject subject && name.equals(subject.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
     }
 
     @Override

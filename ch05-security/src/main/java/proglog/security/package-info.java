@@ -6,7 +6,7 @@
 ///
 /// 1. [MutualTls] admits a connection only with a certificate from our CA. It speaks TLS 1.3 and
 ///    resumes no session, so every connection presents its certificates.
-/// 2. [Authentication] makes the certificate's common name the call's [Subject].
+/// 2. [Authentication] makes the certificate's name the call's [Subject].
 /// 3. [Authorization] looks up the [Action] that the method needs, and asks an [Authorizer]. A
 ///    method that is not listed is denied to everyone.
 ///

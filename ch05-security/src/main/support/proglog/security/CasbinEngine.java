@@ -88,6 +88,16 @@ final class CasbinEngine {
         return Optional.of(over(model, lines));
     }
 
+    /// The fields of the policy that may be distinguished names.
+    Set<String> distinguishedNames() {
+        return enforcer.getModel().model.values().stream()
+                .flatMap(section -> section.values().stream())
+                .flatMap(lines -> lines.policy.stream())
+                .flatMap(List::stream)
+                .filter(field -> field.contains("="))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
     boolean namesEveryone() {
         return policy.stream().anyMatch(line -> line.contains('"' + PrincipalName.EVERYONE + '"'));
     }

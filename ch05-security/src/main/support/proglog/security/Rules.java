@@ -1,8 +1,10 @@
 package proglog.security;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Predicate;
@@ -23,6 +25,7 @@ final class Rules {
     private final Map<String, String> digests;
     private final Optional<CasbinEngine> denials;
     private final boolean namesEveryone;
+    private final Set<String> distinguishedNames;
     private final ConcurrentMap<Question, Boolean> answers = new ConcurrentHashMap<>();
     private final ConcurrentMap<Question, Boolean> denied = new ConcurrentHashMap<>();
 
@@ -32,9 +35,19 @@ final class Rules {
         this.digests = engine.digests();
         this.denials = engine.denials();
         this.namesEveryone = engine.namesEveryone();
+        this.distinguishedNames = engine.distinguishedNames();
     }
 
-    private record Question(Subject subject, String object, Action action) {}
+    /// @param alias the subject under its distinguished name, if the policy spells that out. A
+    ///   pattern that was written for short names must not match a distinguished one
+    private record Question(
+            Subject subject, Optional<Subject> alias, String object, Action action) {}
+
+    private Question question(Subject subject, String object, Action action) {
+        Optional<Subject> alias =
+                subject.distinguishedName().filter(distinguishedNames::contains).map(Subject::new);
+        return new Question(subject, alias, object, action);
+    }
 
     long generation() {
         return generation;
@@ -45,7 +58,7 @@ final class Rules {
     }
 
     boolean permit(Subject subject, String object, Action action) {
-        Question question = new Question(subject, object, action);
+        Question question = question(subject, object, action);
         Boolean known = answers.get(question);
         return known != null ? known : ask(question, this::allows, answers).orElse(false);
     }
@@ -55,24 +68,36 @@ final class Rules {
         if (denials.isEmpty()) {
             return false;
         }
-        Question question = new Question(subject, object, action);
+        Question question = question(subject, object, action);
         Boolean known = denied.get(question);
         return (known != null ? known : ask(question, this::matchesDenial, denied).orElse(true))
                 && !permit(subject, object, action);
     }
 
-    private boolean allows(Question question) {
-        if (engine.permits(question.subject.name(), question.object, question.action)) {
-            return !namesEveryone || !matchesDenial(PrincipalName.EVERYONE, question);
+    // The names under which the policy may know the subject.
+    private List<String> names(Question question) {
+        List<String> names = new ArrayList<>(List.of(question.subject.name()));
+        question.alias.map(Subject::name).ifPresent(names::add);
+        if (namesEveryone) {
+            names.add(PrincipalName.EVERYONE);
         }
-        return namesEveryone
-                && engine.permits(PrincipalName.EVERYONE, question.object, question.action)
-                && !matchesDenial(question.subject.name(), question);
+        return names;
+    }
+
+    // The model weighs the lines of one name. A denial for any other name wins.
+    private boolean allows(Question question) {
+        List<String> names = names(question);
+        for (String name : names) {
+            if (engine.permits(name, question.object, question.action)) {
+                return names.stream()
+                        .noneMatch(other -> !other.equals(name) && matchesDenial(other, question));
+            }
+        }
+        return false;
     }
 
     private boolean matchesDenial(Question question) {
-        return matchesDenial(question.subject.name(), question)
-                || (namesEveryone && matchesDenial(PrincipalName.EVERYONE, question));
+        return names(question).stream().anyMatch(name -> matchesDenial(name, question));
     }
 
     private boolean matchesDenial(String subject, Question question) {

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Kafka's spellings of a principal in a policy, and the permission for stored users and rules.
@@ -49,6 +53,71 @@ final class KafkaPrincipalsTest {
         try (var rules =
                 open(AccessListFiles.PLAIN, "p, %s, logs/a, consume".formatted(principal))) {
             assertThat(reads(rules, BOB)).isFalse();
+        }
+    }
+
+    private static Subject holder(String distinguishedName) {
+        return PrincipalName.subject(new X500Principal(distinguishedName));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "CN=bob | bob |",
+                "CN=bob, O=shop | bob | CN=bob,O=shop",
+                "C=DE+CN=bob | bob | C=DE+CN=bob",
+                "CN=bob, CN=Users, DC=corp | CN=bob,CN=Users,DC=corp | CN=bob,CN=Users,DC=corp",
+                "UID=bob, DC=corp | UID=bob,DC=corp | UID=bob,DC=corp",
+                "CN=User:* | CN=User:* | CN=User:*",
+                "CN=\"UID=bob,DC=corp\" | CN=UID\\=bob\\,DC\\=corp | CN=UID\\=bob\\,DC\\=corp",
+                "'' | (no name) |"
+            })
+    void onlyACertificateWithOneCommonNameHasAShortName(
+            String certificate, String name, String whole) {
+        for (Subject subject :
+                List.of(holder(certificate), PrincipalName.subject("User:" + certificate))) {
+            assertThat(subject.name()).isEqualTo(name);
+            assertThat(subject.distinguishedName()).isEqualTo(Optional.ofNullable(whole));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CN=bob, O=shop", "CN=bob,CN=Users,DC=corp", "O=Smith\\, Sons"})
+    void aLineForADistinguishedNameMatchesOnlyThatCertificate(String name) throws IOException {
+        try (var rules =
+                open(AccessListFiles.PLAIN, "p, \"User:%s\", logs/a, consume".formatted(name))) {
+            assertThat(reads(rules, holder(name))).isTrue();
+            assertThat(reads(rules, holder("CN=bob,O=bank"))).isFalse();
+            assertThat(reads(rules, holder("CN=bob"))).isFalse();
+            assertThat(rules.entries())
+                    .map(entry -> entry.subject().name())
+                    .containsExactly(new X500Principal(name).getName());
+        }
+    }
+
+    @Test
+    void aDenialForEitherNameOfACertificateWins() throws IOException {
+        try (var rules =
+                open(
+                        AccessListFiles.EFFECTS,
+                        "p, bob, logs/a, consume, allow",
+                        "p, \"CN=bob,O=bank\", logs/a, consume, deny",
+                        "p, \"CN=eve,O=shop\", logs/a, consume, allow",
+                        "p, eve, logs/a, consume, deny")) {
+            assertThat(reads(rules, holder("CN=bob,O=shop"))).isTrue();
+            assertThat(reads(rules, holder("CN=bob,O=bank"))).isFalse();
+            assertThat(rules.denies(holder("CN=bob,O=bank"), "logs/a", Action.CONSUME)).isTrue();
+            assertThat(reads(rules, holder("CN=eve,O=shop"))).isFalse();
+            assertThat(reads(rules, holder("CN=bob,CN=Users"))).isFalse();
+        }
+    }
+
+    @Test
+    void aPatternForShortNamesIsNotTriedOnTheRestOfACertificate() throws IOException {
+        try (var rules = open(AccessListFiles.PATTERNS, "p, .*-admin, logs/a, consume")) {
+            assertThat(reads(rules, holder("CN=db-admin,O=shop"))).isTrue();
+            assertThat(reads(rules, holder("CN=bob,O=db-admin"))).isFalse();
         }
     }
 

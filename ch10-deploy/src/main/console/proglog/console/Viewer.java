@@ -25,7 +25,7 @@ record Viewer(Request request, Authorizer rules) {
         Caller caller = request.caller();
         ClusterAcl acl = ClusterAcl.of(rules).from(caller.address(), caller.certificate());
         return caller.certificate()
-                .flatMap(Subject::of)
+                .map(Subject::certified)
                 .map(subject -> Permissions.of(acl, subject))
                 .orElseGet(() -> Permissions.by((_, _) -> true));
     }

@@ -75,15 +75,11 @@ final class AdminGate implements Filter {
 
     @Task("10.2")
     private Optional<String> refusalOfSubject(Request request) {
-        Optional<Subject> subject = request.caller().certificate().flatMap(Subject::of);
-        if (subject.isEmpty()) {
-            return Optional.of("the certificate does not name exactly one subject");
-        }
+        Subject subject = Subject.certified(request.caller().certificate().orElseThrow());
         Action action = action(request);
-        return rules.permits(subject.get(), Authorizer.EVERYTHING, action)
+        return rules.permits(subject, Authorizer.EVERYTHING, action)
                 ? Optional.empty()
-                : Optional.of(
-                        "%s is not permitted to %s".formatted(subject.get(), action.policyName()));
+                : Optional.of("%s is not permitted to %s".formatted(subject, action.policyName()));
     }
 
     @Task("10.2")

@@ -8,7 +8,6 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 import proglog.named.ClusterAcl;
 import proglog.named.Need;
 import proglog.named.Permissions;
@@ -26,49 +25,40 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
     /// in that client's certificate.
     static final AttributeKey<Subject> USER = AttributeKey.valueOf("proglog.user");
 
+    static final Subject ANONYMOUS = new Subject("ANONYMOUS");
+
     // The longest name of any resource. The rules cache their decisions, with the names.
     private static final int MAX_OBJECT = Limits.TRANSACTIONAL_ID_CHARACTERS;
 
-    /// Throws an `IllegalArgumentException` if there are `rules`, but neither a user nor a
-    /// certificate with a name.
+    /// Its listener has admitted the client. As in Kafka, one with neither a user nor a certificate
+    /// is `User:ANONYMOUS`.
     static Caller of(Channel channel, Optional<Authorizer> rules) {
         InetSocketAddress address = (InetSocketAddress) channel.remoteAddress();
         if (rules.isEmpty()) {
             return new Caller(new Subject("(plaintext)"), address, rules);
         }
-        Subject user = channel.attr(USER).get();
-        Optional<X509Certificate> certificate =
-                user == null ? Optional.of(certificate(channel)) : Optional.empty();
+        Optional<Subject> user = Optional.ofNullable(channel.attr(USER).get());
+        Optional<X509Certificate> certificate = certificate(channel).filter(_ -> user.isEmpty());
         return new Caller(
-                user == null ? nameIn(certificate.orElseThrow()) : user,
+                user.or(() -> certificate.map(Subject::certified)).orElse(ANONYMOUS),
                 address,
                 Optional.of(ClusterAcl.of(rules.get()).from(address, certificate)));
     }
 
-    /// The name in the client's certificate, if it has presented one with a name.
+    /// The holder of the client's certificate, if it has presented one.
     static Optional<Subject> certified(Channel channel) {
+        return certificate(channel).map(Subject::certified);
+    }
+
+    private static Optional<X509Certificate> certificate(Channel channel) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
         try {
-            return Optional.of(nameIn(certificate(channel)));
-        } catch (IllegalArgumentException _) {
+            return tls == null
+                    ? Optional.empty()
+                    : Optional.of(
+                            (X509Certificate) tls.engine().getSession().getPeerCertificates()[0]);
+        } catch (SSLPeerUnverifiedException _) {
             return Optional.empty();
-        }
-    }
-
-    private static Subject nameIn(X509Certificate certificate) {
-        return Subject.of(certificate)
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "the client certificate must have exactly one common"
-                                        + " name; issue one with proglog certs"));
-    }
-
-    private static X509Certificate certificate(Channel channel) {
-        try {
-            SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
-            return (X509Certificate) session.getPeerCertificates()[0];
-        } catch (SSLPeerUnverifiedException none) {
-            throw new IllegalArgumentException(
-                    "the client has no certificate; issue one with proglog certs", none);
         }
     }
 

@@ -31,11 +31,16 @@ record Denial(Need need, String name) {
         return error().exception(
                         "permission denied, and proglog acl check says why; to grant it: proglog acl add %s '%s' %s"
                                 .formatted(
-                                        caller.subject(),
+                                        inShell(caller.subject().toString()),
                                         object,
                                         lacksAny
                                                 ? "produce (or consume, or manage)"
                                                 : need.word()));
+    }
+
+    // A distinguished name may have spaces, backslashes and quotes.
+    private static String inShell(String name) {
+        return name.matches("[-\\w.@=,]+") ? name : "'" + name.replace("'", "'\\''") + "'";
     }
 
     // A fetch that claims to come from a follower fails as Kafka's does, for each topic.

@@ -41,7 +41,7 @@ final class Explanation {
                         Network.parse(query.getFirst().getHost()), principal.certificate(), true);
         this.acl = acl.from(origin);
         this.node = node;
-        this.subject = new Subject(principal.name());
+        this.subject = principal.subject();
         this.resource = query.getFirst().getResource();
         this.name = name;
         this.operations = query.stream().map(RuleEntry::getOperation).toList();

@@ -7,6 +7,7 @@ import static proglog.security.Authorizer.GROUPS;
 import static proglog.security.Authorizer.TRANSACTIONS;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleEntry.Resource;
@@ -92,6 +93,8 @@ record FileRules(Authorizer file) {
         return entries().stream()
                 .filter(one ->
                         one.subject().equals(subject)
+                                || subject.distinguishedName()
+                                        .equals(Optional.of(one.subject().name()))
                                 || one.subject().name().equals(PrincipalName.EVERYONE))
                 .toList();
     }

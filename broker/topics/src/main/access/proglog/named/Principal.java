@@ -1,12 +1,8 @@
 package proglog.named;
 
-import java.util.List;
 import java.util.Optional;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
-import javax.security.auth.x500.X500Principal;
 import proglog.security.PrincipalName;
+import proglog.security.Subject;
 
 /// The clients that the principal of a stored rule stands for. Immutable.
 ///
@@ -22,29 +18,9 @@ record Principal(String name, Optional<String> certificate) {
             return Optional.empty();
         }
         try {
-            return Optional.of(new Principal(PrincipalName.of(spelled), Optional.empty()));
+            Subject client = PrincipalName.subject(spelled);
+            return Optional.of(new Principal(client.name(), client.distinguishedName()));
         } catch (IllegalArgumentException _) {
-            return ofDistinguishedName(spelled.substring(USER.length()));
-        }
-    }
-
-    // A node admits only a certificate with exactly one common name.
-    private static Optional<Principal> ofDistinguishedName(String text) {
-        try {
-            String whole = new X500Principal(text).getName();
-            List<Object> names =
-                    new LdapName(whole)
-                            .getRdns().stream()
-                                    .filter(part -> part.getType().equals("CN"))
-                                    .map(Rdn::getValue)
-                                    .toList();
-            return names.size() == 1
-                            && names.getFirst() instanceof String name
-                            && !name.isBlank()
-                            && !name.equals(PrincipalName.EVERYONE)
-                    ? Optional.of(new Principal(name, Optional.of(whole)))
-                    : Optional.empty();
-        } catch (InvalidNameException | IllegalArgumentException _) {
             return Optional.empty();
         }
     }
@@ -52,13 +28,20 @@ record Principal(String name, Optional<String> certificate) {
     /// The principal that a person has typed, with or without Kafka's `User:`.
     static Principal typed(String text) {
         boolean isMistyped =
-                text.equals("*") || text.matches("(?is)(?!(?-i:User:))(user|group):.*");
+                text.isEmpty()
+                        || text.equals("*")
+                        || text.matches("(?is)(?!(?-i:User:))(user|group):.*");
         return of(text.startsWith(USER) ? text : USER + text)
                 .filter(_ -> !isMistyped)
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "'%s' is no principal: write a name, User:<name>, or User:* for every client"
                                         .formatted(text)));
+    }
+
+    /// A client that it stands for.
+    Subject subject() {
+        return new Subject(name, certificate);
     }
 
     /// The plainest spelling in Kafka's notation.

@@ -82,7 +82,7 @@ final class RuleChecks {
         String shown = LogText.of(rule.getPrincipal());
         if (name.isEmpty()) {
             return Optional.of(
-                    "the principal '%s' matches no client: a client is User:<name>, or User:<a distinguished name with one CN>"
+                    "the principal '%s' matches no client: a client is User:<name>, or User:<a distinguished name>"
                             .formatted(shown));
         }
         return when(
@@ -93,7 +93,7 @@ final class RuleChecks {
                         when(
                                 name.get().equalsIgnoreCase(ANONYMOUS)
                                         && !name.get().equals(ANONYMOUS),
-                                "the clients of a PLAINTEXT listener are %s, in capitals, and not '%s'"
+                                "the clients without a certificate or a password are %s, in capitals, and not '%s'"
                                         .formatted(ANONYMOUS, name.get())))
                 .or(() -> aboutSpaces("principal", name.get()));
     }

@@ -307,7 +307,7 @@ final class ClusterAclTest {
                 "app logs/ consume",
                 "* logs/a consume",
                 "Group:app logs/a consume",
-                "O=shop,CN=a,CN=b logs/a consume",
+                "CN=a,shop logs/a consume",
                 "app logs/a consume from localhost",
                 "app logs/a consume from 10.1",
                 "app logs/a consume from 10.0.0.0/33"
