@@ -6,8 +6,10 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,13 +38,27 @@ final class HandshakeFailures {
                 }
             };
 
+    private final String versions;
+    private final UnaryOperator<String> advice;
+
+    HandshakeFailures() {
+        this(List.of("TLSv1.3"), UnaryOperator.identity());
+    }
+
+    /// @param protocols that the server accepts
+    /// @param advice adds to a reason what the operator can do
+    HandshakeFailures(List<String> protocols, UnaryOperator<String> advice) {
+        this.versions = String.join(" or ", protocols).replace("TLSv", "TLS ");
+        this.advice = advice;
+    }
+
     void log(InetSocketAddress remote, Throwable failure) {
         if (failure instanceof ClosedChannelException) {
             // Such as a load balancer that probes the port.
             logger.debug("{} closed the connection in mid-handshake", HostPort.of(remote));
             return;
         }
-        log(remote, reason(failure));
+        log(remote, advice.apply(reason(failure)));
     }
 
     /// The server closes the connection during the handshake: it took too long, or the server
@@ -68,7 +84,7 @@ final class HandshakeFailures {
         }
     }
 
-    private static String reason(Throwable failure) {
+    private String reason(Throwable failure) {
         if (failure instanceof NotSslRecordException) {
             return "it does not speak TLS";
         }
@@ -77,7 +93,7 @@ final class HandshakeFailures {
                 : certificateProblem(failure);
     }
 
-    private static String certificateProblem(Throwable failure) {
+    private String certificateProblem(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateRejectedException) {
                 return String.valueOf(cause.getMessage());
@@ -87,12 +103,13 @@ final class HandshakeFailures {
     }
 
     // The JDK tells these failures apart by their messages only.
-    private static String wording(String message) {
+    private String wording(String message) {
         if (message.startsWith("Empty client certificate chain")) {
             return "it presented no certificate";
         }
-        if (message.contains("protocol version")) {
-            return "it does not offer TLS 1.3";
+        if (message.contains("protocol version")
+                || message.startsWith("Client requested protocol")) {
+            return "it does not offer " + versions;
         }
         String alert = "Received fatal alert: ";
         return message.startsWith(alert)

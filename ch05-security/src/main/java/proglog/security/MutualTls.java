@@ -143,6 +143,10 @@ public final class MutualTls implements AutoCloseable {
         return new ReloadedSslContext(() -> contexts.current().of(mode));
     }
 
+    ReloadedFiles<TlsContexts> files() {
+        return contexts;
+    }
+
     /// Whether the current files are in effect; false after an invalid change.
     public boolean isNewest() {
         return contexts.isNewest();
@@ -150,7 +154,7 @@ public final class MutualTls implements AutoCloseable {
 
     /// The earliest expiry in the current certificate's chain; empty if there is no certificate.
     public Optional<Instant> expiry() {
-        return contexts.current().expiry();
+        return contexts.current().material().identity().map(Identity::expiry);
     }
 
     /// Checks the files for changes now, and returns whether new files were loaded.

@@ -12,12 +12,10 @@ import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -46,11 +44,11 @@ final class TlsContexts {
     private static final int NO_TICKETS_SECONDS = 7 * 24 * 60 * 60 + 1;
 
     private final Map<TlsMode, SslContext> byMode;
-    private final Optional<Instant> expiry;
+    private final TlsMaterial material;
 
-    private TlsContexts(Map<TlsMode, SslContext> byMode, Optional<Instant> expiry) {
+    private TlsContexts(Map<TlsMode, SslContext> byMode, TlsMaterial material) {
         this.byMode = byMode;
-        this.expiry = expiry;
+        this.material = material;
     }
 
     static TlsContexts of(TlsMaterial material) throws IOException {
@@ -66,7 +64,7 @@ final class TlsContexts {
                 byMode.put(mode, context(mode, material));
             }
         }
-        return new TlsContexts(byMode, material.identity().map(Identity::expiry));
+        return new TlsContexts(byMode, material);
     }
 
     SslContext of(TlsMode mode) {
@@ -77,9 +75,8 @@ final class TlsContexts {
         return context;
     }
 
-    /// When our certificate expires, if we have one.
-    Optional<Instant> expiry() {
-        return expiry;
+    TlsMaterial material() {
+        return material;
     }
 
     private static SslContext context(TlsMode mode, TlsMaterial material) throws IOException {
@@ -136,7 +133,7 @@ final class TlsContexts {
 
     /// Always presents our certificate, even if the peer does not list our CA, so that the peer can
     /// report why it rejects the certificate.
-    private static KeyManager keys(TlsMaterial material) {
+    static KeyManager keys(TlsMaterial material) {
         Identity identity = material.identity().orElseThrow();
         var keys = new AdvancedTlsX509KeyManager();
         keys.updateIdentityCredentials(

@@ -82,6 +82,15 @@ public enum Setting {
             "",
             "protocols of the listeners that have other names, such as"
                     + " INTERNAL:PLAINTEXT,EXTERNAL:SASL_SSL"),
+    KAFKA_SSL_CLIENT_AUTH(
+            SettingType.CLIENT_AUTH,
+            "required",
+            "whether a client of kafka-port or an SSL listener needs a certificate: required,"
+                    + " requested or none; one without is User:ANONYMOUS"),
+    KAFKA_SSL_ENABLED_PROTOCOLS(
+            SettingType.LIST,
+            "TLSv1.3",
+            "versions of TLS for Kafka's clients: TLSv1.3, TLSv1.2, or both"),
     KAFKA_AUTO_CREATE(
             SettingType.LIMIT,
             "0",

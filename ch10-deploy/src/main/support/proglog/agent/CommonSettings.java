@@ -47,6 +47,10 @@ final class CommonSettings {
                     if (hasPort) {
                         values.put(Setting.KAFKA_PLAINTEXT, kafka.isPlaintext());
                     }
+                    values.put(Setting.KAFKA_SSL_CLIENT_AUTH, kafka.tls().clientAuth());
+                    values.put(
+                            Setting.KAFKA_SSL_ENABLED_PROTOCOLS,
+                            String.join(",", kafka.tls().protocols()));
                     values.put(Setting.KAFKA_AUTO_CREATE, kafka.autoCreatedPartitions());
                     values.put(
                             Setting.TRANSACTION_MAX_TIMEOUT, time(config.transactionMaxTimeout()));

@@ -5,10 +5,12 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import proglog.HostPort;
 import proglog.consensus.EngineKind;
 import proglog.consensus.node.TimeoutConverter;
 import proglog.grpc.TimeSpan;
+import proglog.kafka.KafkaTls;
 
 /// The types of settings. Each is parsed by the method of its name, which throws
 /// `IllegalArgumentException` for invalid text.
@@ -46,7 +48,9 @@ public enum SettingType {
     /// The name of a zone; may be empty.
     ZONE("<name>", "up to 63 letters, digits, dots, hyphens and underscores"),
     /// A number of replicas, or `auto` for as many as this process can hold.
-    CAPACITY("<n>|auto", "a number from 0 to 999999999, or auto");
+    CAPACITY("<n>|auto", "a number from 0 to 999999999, or auto"),
+    /// Whether a client needs a certificate.
+    CLIENT_AUTH("required|requested|none", "required, requested or none");
 
     private static final int MAX_PORT = 65_535;
     private static final int MAX_LIMIT = 10_000; // the partitions of a topic
@@ -104,6 +108,7 @@ public enum SettingType {
             case PLACE -> place(text);
             case URL -> url(text);
             case ZONE -> zone(text);
+            case CLIENT_AUTH -> clientAuth(text);
         };
     }
 
@@ -163,6 +168,10 @@ public enum SettingType {
         double ratio = (text.endsWith("%") ? number.scaleByPowerOfTen(-2) : number).doubleValue();
         require(ratio >= 0 && ratio <= 1);
         return ratio;
+    }
+
+    static KafkaTls.ClientAuth clientAuth(String text) {
+        return KafkaTls.ClientAuth.valueOf(text.toUpperCase(Locale.ROOT));
     }
 
     private static String engine(String text) {

@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.kafka.KafkaConfig;
 import proglog.kafka.KafkaListener;
+import proglog.kafka.KafkaTls;
 import proglog.kafka.UsersFile;
 import proglog.named.Transactions;
 import proglog.observability.TelemetryConfig;
@@ -34,6 +35,7 @@ final class SideSettings {
     /// Empty unless `kafka-port` or `kafka-listeners` is set.
     static Optional<KafkaConfig> kafka(Configuration settings, Addresses addresses) {
         List<KafkaListener> listeners = new ListenerSettings(settings, addresses).read();
+        KafkaTls tls = kafkaTls(settings);
         if (listeners.isEmpty()) {
             return Optional.empty();
         }
@@ -42,7 +44,19 @@ final class SideSettings {
                 new KafkaConfig(
                         listeners,
                         SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE)),
-                        Optional.of(usersFile(settings, hasNoAcl))));
+                        Optional.of(usersFile(settings, hasNoAcl)),
+                        tls));
+    }
+
+    private static KafkaTls kafkaTls(Configuration settings) {
+        List<String> protocols =
+                SettingType.list(settings.text(Setting.KAFKA_SSL_ENABLED_PROTOCOLS));
+        settings.require(
+                !protocols.isEmpty() && KafkaTls.PROTOCOLS.containsAll(protocols),
+                Setting.KAFKA_SSL_ENABLED_PROTOCOLS,
+                "TLSv1.3, TLSv1.2, or both with a comma between them");
+        return new KafkaTls(
+                SettingType.clientAuth(settings.text(Setting.KAFKA_SSL_CLIENT_AUTH)), protocols);
     }
 
     static Duration transactionMaxTimeout(Configuration settings) {

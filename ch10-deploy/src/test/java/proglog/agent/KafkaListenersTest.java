@@ -15,8 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -30,6 +33,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
@@ -37,6 +41,7 @@ import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.IllegalSaslStateException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -45,6 +50,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePart
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeAclsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -62,12 +68,18 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
 import proglog.FreePorts;
+import proglog.LoggedLines;
+import proglog.loadbalance.Proglog;
+import proglog.logs.v1.ListLogsRequest;
+import proglog.logs.v1.LogsGrpc;
 
 /// The nodes `a` and `b` have a listener for each protocol. The node `c` still has `kafka-port` in
-/// place of the first one, and lacks `SASL_SSL`. The tests with an order come before the first user
-/// and the first rule.
+/// place of the first one, and lacks `SASL_SSL`. Unlike `a`, the nodes `b` and `c` admit TLS 1.2,
+/// and clients without a certificate. The tests with an order come before the first user and the
+/// first rule.
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -91,6 +103,10 @@ final class KafkaListenersTest {
         listen("c", INSIDE, "SASL_PLAINTEXT");
         kafka = new TestKafka(agents, List.of("c"));
         ports.put("c SSL", kafka.port("c"));
+        for (String node : List.of("b", "c")) {
+            agents.settings(node).put(Setting.KAFKA_SSL_CLIENT_AUTH, "requested");
+            agents.settings(node).put(Setting.KAFKA_SSL_ENABLED_PROTOCOLS, "TLSv1.2,TLSv1.3");
+        }
         agents.startThree();
         root = Admin.create(settings("SSL"));
         Background.until(() ->
@@ -299,12 +315,124 @@ final class KafkaListenersTest {
     void anSslListenerTakesNoPasswordInPlaceOfACertificate() throws Exception {
         addRootAsUser();
 
-        assertThatIOException()
-                .isThrownBy(() -> {
-                    try (RawKafka client = encrypted("a", "SSL", Optional.empty())) {
-                        var _ = metadata(client, 12);
-                    }
-                });
+        assertRejected(
+                () -> encrypted("a", "SSL", Optional.empty()),
+                "it presented no certificate; to admit such clients as User:ANONYMOUS, set"
+                    + " kafka-ssl-client-auth to requested");
+    }
+
+    private static void assertRejected(Callable<RawKafka> connect, String line) {
+        try (LoggedLines logged = LoggedLines.of("proglog.security.HandshakeFailures")) {
+            assertThatIOException()
+                    .isThrownBy(() -> {
+                        try (RawKafka client = connect.call()) {
+                            var _ = metadata(client, 12);
+                        }
+                    });
+            Background.until(() -> logged.lines().stream().anyMatch(one -> one.contains(line)));
+        }
+    }
+
+    private static Errors errorOfListingAcls(RawKafka client) throws IOException {
+        var all = new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build().data();
+        return Errors.forCode(((DescribeAclsResponseData) client.call(all, 3).data()).errorCode());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b", "c"})
+    void whereACertificateIsOnlyRequestedAClientWithoutOneIsAnonymous(String node)
+            throws Exception {
+        addRootAsUser();
+        root.createAcls(List.of(allToAnonymous(ResourceType.TOPIC))).all().get();
+
+        try (RawKafka anonymous = encrypted(node, "SSL", Optional.empty());
+                RawKafka nobody = encrypted(node, "SSL", Optional.of("nobody"));
+                RawKafka certified = encrypted(node, "SSL", Optional.of("root"))) {
+            assertThat(errorOfTopic(anonymous)).isEqualTo(Errors.NONE);
+            assertThat(errorOfTopic(nobody)).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+            assertThat(errorOfListingAcls(anonymous))
+                    .isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED);
+            assertThat(errorOfListingAcls(certified)).isEqualTo(Errors.NONE);
+        }
+    }
+
+    private static Errors errorOfTopic(RawKafka client) throws IOException {
+        return Errors.forCode(metadata(client, 12).topics().find("spread").errorCode());
+    }
+
+    @Test
+    void aSaslListenerStillDemandsALogInWhereACertificateIsOnlyRequested() throws Exception {
+        try (RawKafka client = encrypted("b", "SASL_SSL", Optional.empty())) {
+            assertThatIOException().isThrownBy(() -> metadata(client, 12));
+        }
+    }
+
+    private SSLSocket withTls12(SSLContext tls, String node) throws IOException {
+        var socket =
+                (SSLSocket)
+                        tls.getSocketFactory()
+                                .createSocket(InetAddress.getLoopbackAddress(), port(node, "SSL"));
+        socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+        return socket;
+    }
+
+    @Test
+    void tls12IsRejectedUnlessItIsEnabled() throws Exception {
+        SSLContext tls = PemClient.context(agents.certificates(), Optional.of("root"));
+
+        assertRejected(
+                () -> new RawKafka(withTls12(tls, "a")),
+                "it does not offer TLS 1.3; to admit a client with TLSv1.2, add TLSv1.2 to"
+                    + " kafka-ssl-enabled-protocols");
+    }
+
+    @Test
+    void tls12NeitherResumesNorRenegotiatesASession() throws Exception {
+        SSLContext tls = PemClient.context(agents.certificates(), Optional.of("root"));
+        SSLSocket first = withTls12(tls, "b");
+        SSLSocket second = withTls12(tls, "b");
+
+        try (RawKafka earlier = new RawKafka(first);
+                RawKafka later = new RawKafka(second)) {
+            assertThat(errorOfListingAcls(earlier)).isEqualTo(Errors.NONE);
+            assertThat(errorOfListingAcls(later)).isEqualTo(Errors.NONE);
+            assertThat(second.getSession().getId()).isNotEqualTo(first.getSession().getId());
+            assertThat(second.getSession().getCreationTime())
+                    .isGreaterThan(first.getSession().getCreationTime());
+
+            assertThatIOException()
+                    .isThrownBy(() -> {
+                        second.startHandshake();
+                        var _ = errorOfListingAcls(later);
+                    });
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"directory | CN=root,CN=Users,DC=corp", "unnamed | UID=billing,DC=corp"})
+    void aCertificateIsItsDistinguishedNameOnEveryPort(String file, String name) throws Exception {
+        new OtherCertificates(agents.certificates()).client(file, name);
+
+        try (RawKafka client = encrypted("a", "SSL", Optional.of(file));
+                Proglog own = agents.connect(file)) {
+            assertThat(errorOfTopic(client)).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+
+            var topic = new ResourcePattern(ResourceType.TOPIC, "spread", PatternType.LITERAL);
+            var reading =
+                    new AccessControlEntry(
+                            "User:" + name, "*", AclOperation.READ, AclPermissionType.ALLOW);
+            root.createAcls(List.of(new AclBinding(topic, reading))).all().get();
+
+            assertThat(errorOfTopic(client)).isEqualTo(Errors.NONE);
+            assertThat(errorOfListingAcls(client)).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED);
+            assertThat(
+                            LogsGrpc.newBlockingStub(own.channel())
+                                    .listLogs(ListLogsRequest.getDefaultInstance())
+                                    .getLogsList())
+                    .hasSize(3);
+        }
     }
 
     @Test
@@ -414,7 +542,9 @@ final class KafkaListenersTest {
                             "kafka-listeners is INSIDE:PLAINTEXT,SASL_PLAINTEXT on c, but"
                                     + " INSIDE:PLAINTEXT,SASL_PLAINTEXT,SASL_SSL,SSL on a, b",
                             "[\"INSIDE://localhost:%s (PLAINTEXT)\",\"SASL_PLAINTEXT://127.0.0.1:%s\"]"
-                                    .formatted(port("b", INSIDE), port("b", "SASL_PLAINTEXT")));
+                                    .formatted(port("b", INSIDE), port("b", "SASL_PLAINTEXT")),
+                            "kafka-ssl-client-auth is required on a, but requested on b, c")
+                    .doesNotContain("unreachable");
         }
     }
 }

@@ -75,6 +75,8 @@ final class ListenerSettingsTest {
             textBlock =
                     """
                     localhost:9092 | ZONE | a | kafka-listeners (--kafka-listeners) has 'localhost:9092', which is not NAME://host:port
+                    SSL://:9093 | KAFKA_SSL_CLIENT_AUTH | optional | must be required, requested or none
+                    SSL://:9093 | KAFKA_SSL_ENABLED_PROTOCOLS | TLSv1.2,TLSv1.1 | must be TLSv1.3, TLSv1.2, or both
                     SSL://host | ZONE | a | is not NAME://host:port
                     SSL://:65536 | ZONE | a | is not NAME://host:port
                     SSL://host:1:2 | ZONE | a | is not NAME://host:port

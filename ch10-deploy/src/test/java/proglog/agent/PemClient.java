@@ -58,13 +58,13 @@ final class PemClient {
         return store;
     }
 
-    private static Certificate certificate(Path pem) throws GeneralSecurityException, IOException {
+    static Certificate certificate(Path pem) throws GeneralSecurityException, IOException {
         try (InputStream in = new ByteArrayInputStream(Files.readAllBytes(pem))) {
             return CertificateFactory.getInstance("X.509").generateCertificate(in);
         }
     }
 
-    private static PrivateKey key(Path pem) throws GeneralSecurityException, IOException {
+    static PrivateKey key(Path pem) throws GeneralSecurityException, IOException {
         String base64 = Files.readString(pem).replaceAll("-----[A-Z ]+-----|\\s", "");
         return KeyFactory.getInstance("EC")
                 .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(base64)));

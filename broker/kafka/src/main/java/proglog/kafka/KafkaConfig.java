@@ -12,8 +12,12 @@ import proglog.kafka.KafkaListener.Protocol;
 /// @param listeners one at least; that of `kafka-port` is the first
 /// @param autoCreatedPartitions of a topic that is created because a client names it; 0: never
 /// @param usersFile with the passwords of users, while it exists; without a path, nobody can log in
+/// @param tls of all listeners that have it
 public record KafkaConfig(
-        List<KafkaListener> listeners, int autoCreatedPartitions, Optional<Path> usersFile) {
+        List<KafkaListener> listeners,
+        int autoCreatedPartitions,
+        Optional<Path> usersFile,
+        KafkaTls tls) {
 
     /// Rejects listeners that no client could use.
     public KafkaConfig {
@@ -26,6 +30,12 @@ public record KafkaConfig(
             throw new IllegalArgumentException(
                     "a listener with SASL needs the path of a users file");
         }
+    }
+
+    /// With the default settings of TLS.
+    public KafkaConfig(
+            List<KafkaListener> listeners, int autoCreatedPartitions, Optional<Path> usersFile) {
+        this(listeners, autoCreatedPartitions, usersFile, KafkaTls.DEFAULT);
     }
 
     /// With only the listener of `kafka-port`.

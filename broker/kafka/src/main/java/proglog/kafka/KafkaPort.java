@@ -2,7 +2,6 @@ package proglog.kafka;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.opentelemetry.api.metrics.Meter;
 import java.io.IOException;
@@ -24,18 +23,11 @@ import proglog.kafka.KafkaListener.Protocol;
 import proglog.named.Topics;
 import proglog.security.Authorizer;
 import proglog.security.Security;
-import proglog.security.Subject;
 
 /// The listeners on which a node serves Kafka's clients. Thread-safe.
 public final class KafkaPort implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(KafkaPort.class);
-
-    // The JDK's TLS takes a little less than Netty's pieces of 16 KiB. Netty would then copy each
-    // further piece of a response behind the rest of the last one.
-    private static final int TLS_RECORD_BYTES = 16_000;
-
-    private static final Subject ANONYMOUS = new Subject("ANONYMOUS");
 
     private final Parts parts;
     private final LogThrottle log = new LogThrottle(logger::warn);
@@ -47,6 +39,8 @@ public final class KafkaPort implements AutoCloseable {
                     Limits.NEW_CONNECTIONS, Limits.NEW_CONNECTIONS_OF_A_HOST, Duration.ZERO, log);
     private final MemoryPool received = new MemoryPool(Limits.BUDGET_BYTES);
     private final Optional<Security> security;
+    private final Optional<Handshakes> handshakes;
+    private final boolean admitsAnonymous; // inside TLS
     private final Optional<Logins> logins;
     private final Listeners listeners;
     private final Coordinator coordinator;
@@ -57,6 +51,7 @@ public final class KafkaPort implements AutoCloseable {
     private record Setup(
             List<Listener> listeners,
             Optional<Security> security,
+            KafkaTls tls,
             Optional<Path> usersFile,
             int autoCreated,
             String clusterId) {}
@@ -64,6 +59,8 @@ public final class KafkaPort implements AutoCloseable {
     private KafkaPort(Setup setup, Topics topics, Meter meter, Parts parts) throws IOException {
         this.parts = parts;
         this.security = setup.security();
+        this.handshakes = security.map(files -> new Handshakes(setup.tls(), files.tls()));
+        this.admitsAnonymous = setup.tls().clientAuth() != KafkaTls.ClientAuth.REQUIRED;
         this.logins =
                 setup.usersFile().isEmpty()
                         ? Optional.empty()
@@ -93,6 +90,15 @@ public final class KafkaPort implements AutoCloseable {
                 gauge -> gauge.close());
         listeners.announce(topics); // first, so that a client finds this node among the brokers
         sockets.open(this::accept);
+        if (admitsAnonymous) {
+            logger.warn(
+                    "kafka-ssl-client-auth is {}: on kafka-port and on a listener with SSL, {} is"
+                        + " User:ANONYMOUS unless it logs in",
+                    setup.tls().clientAuth(),
+                    setup.tls().clientAuth() == KafkaTls.ClientAuth.NONE
+                            ? "every client, even with a certificate,"
+                            : "a client without a certificate");
+        }
     }
 
     /// Serves `topics`, with the certificate and the ACL of `security`.
@@ -104,6 +110,7 @@ public final class KafkaPort implements AutoCloseable {
                 new Setup(
                         config.listeners().stream().map(Listener::of).toList(),
                         Optional.of(security.with(topics.access().beside(security.rules()))),
+                        config.tls(),
                         config.usersFile().filter(_ -> !hasNoAcl),
                         config.autoCreatedPartitions(),
                         clusterId),
@@ -121,7 +128,13 @@ public final class KafkaPort implements AutoCloseable {
             throws IOException {
         List<Listener> open = listeners.stream().map(DevListener::listener).toList();
         return start(
-                new Setup(open, Optional.empty(), Optional.empty(), autoCreated, clusterId),
+                new Setup(
+                        open,
+                        Optional.empty(),
+                        KafkaTls.DEFAULT,
+                        Optional.empty(),
+                        autoCreated,
+                        clusterId),
                 topics,
                 meter);
     }
@@ -145,11 +158,9 @@ public final class KafkaPort implements AutoCloseable {
         }
         ChannelPipeline pipeline = channel.pipeline().addLast(apis.metrics());
         if (protocol.isEncrypted()) {
-            encrypt(pipeline, protocol, passwords.isPresent());
+            handshakes.orElseThrow().begin(pipeline, protocol, passwords.isPresent());
         } else if (protocol == Protocol.SASL_PLAINTEXT) { // as the end of a TLS handshake would
             client.slot().use(Login.NEWCOMER);
-        } else if (protocol == Protocol.PLAINTEXT) {
-            channel.attr(Caller.USER).set(ANONYMOUS);
         }
         pipeline.addLast(new IdleStateHandler(0, 0, Limits.IDLE.toSeconds(), TimeUnit.SECONDS));
         passwords.ifPresent(all ->
@@ -157,7 +168,7 @@ public final class KafkaPort implements AutoCloseable {
                         new Login(
                                 all,
                                 client,
-                                !protocol.needsLogin(),
+                                exempt(protocol),
                                 slots,
                                 apis.metrics()::requested,
                                 apis::withFeatures)));
@@ -178,16 +189,11 @@ public final class KafkaPort implements AutoCloseable {
                                         handler)));
     }
 
-    // Beside passwords, kafka-port asks for a certificate, and verifies one that it gets.
-    private void encrypt(ChannelPipeline pipeline, Protocol protocol, boolean hasPasswords) {
-        pipeline.addLast(security.orElseThrow().tls().acceptOperator(Limits.IDLE));
-        SslHandler tls = pipeline.get(SslHandler.class);
-        tls.setWrapDataSize(TLS_RECORD_BYTES);
-        if (!hasPasswords) {
-            tls.engine().setNeedClientAuth(true);
-        } else if (protocol.needsLogin()) {
-            tls.engine().setWantClientAuth(false);
+    private Login.Exempt exempt(Protocol protocol) {
+        if (protocol.needsLogin()) {
+            return Login.Exempt.NOBODY;
         }
+        return admitsAnonymous ? Login.Exempt.EVERYONE : Login.Exempt.CERTIFIED;
     }
 
     private RequestHandler handler(Listener listener, Client client) {

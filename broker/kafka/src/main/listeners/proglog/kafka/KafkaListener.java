@@ -20,7 +20,7 @@ public record KafkaListener(
     public enum Protocol {
         /// Every client is `User:ANONYMOUS`, under the ACL.
         PLAINTEXT,
-        /// A client needs a certificate.
+        /// A client needs a certificate, unless [KafkaTls] says otherwise.
         SSL,
         /// A client needs a password, and nothing is encrypted.
         SASL_PLAINTEXT,

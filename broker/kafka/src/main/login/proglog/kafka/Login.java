@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.handler.timeout.IdleStateEvent;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -37,10 +38,13 @@ import proglog.security.Subject;
 /// ```text
 ///   ApiVersions ─┬▶ SaslHandshake v1 ─▶ tokens in SaslAuthenticate ─┬▶ the user is the principal
 ///   (optional)   ├▶ SaslHandshake v0 ─▶ tokens behind their length ─┘
-///                └▶ any other request, with a certificate ─▶ the certificate names the principal
+///                └▶ any other request, if exempt ─▶ the certificate names the principal, if any
 /// ```
 ///
 /// Only `kafka-port` has the last way. The other listeners ignore a certificate.
+///
+/// As in Kafka, only idleness limits the time for a log-in: a consumer takes one step with each
+/// `poll`. Meanwhile the connection has a slot for newcomers, of which the idlest is evicted.
 ///
 /// Every failure is audited and closes the connection after a delay, even if the client also has a
 /// certificate. After a wrong password, a success from the same host has the same delay, so that a
@@ -56,18 +60,29 @@ final class Login extends ChannelInboundHandlerAdapter {
     /// each principal may keep some idle connections.
     static final String NEWCOMER = "a client that has yet to log in";
 
+    /// What admits a client that has neither a certificate nor a password.
+    static final String ANONYMOUS_REMEDY =
+            "to admit such clients as User:ANONYMOUS, set kafka-ssl-client-auth to requested";
+
     private final Logins logins;
     private final Client client;
-    private final boolean takesCertificate;
+    private final Exempt exempt;
     private final ConnectionSlots slots;
     private final Consumer<ApiKeys> requested;
     private final UnaryOperator<ApiVersionsResponseData> features;
     private final ByteBuf unread = Unpooled.buffer(0); // on the heap, so it needs no release
     private State state = State.READING;
-    private boolean hasCertificate;
+    private boolean hasPrincipal; // even without a log-in
     private int apiVersions;
     private @Nullable SaslExchange exchange; // from the handshake on
     private boolean hasBareTokens;
+
+    /// The clients that need not log in.
+    enum Exempt {
+        NOBODY,
+        CERTIFIED,
+        EVERYONE
+    }
 
     private enum State {
         READING,
@@ -77,35 +92,22 @@ final class Login extends ChannelInboundHandlerAdapter {
         ENDED
     }
 
-    /// @param takesCertificate in place of a log-in
     /// @param slots of the connections whose principal is known, to which this one moves
     /// @param requested counts a request
     /// @param features adds them to a response, because some clients ask only before their log-in
     Login(
             Logins logins,
             Client client,
-            boolean takesCertificate,
+            Exempt exempt,
             ConnectionSlots slots,
             Consumer<ApiKeys> requested,
             UnaryOperator<ApiVersionsResponseData> features) {
         this.features = features;
         this.logins = logins;
         this.client = client;
-        this.takesCertificate = takesCertificate;
+        this.exempt = exempt;
         this.slots = slots;
         this.requested = requested;
-    }
-
-    // A client with a certificate may stay idle after ApiVersions, as it may without passwords.
-    @Override
-    public void handlerAdded(ChannelHandlerContext context) {
-        after(
-                Limits.LOGIN,
-                () -> {
-                    if ((state == State.READING || state == State.HASHING) && !hasCertificate) {
-                        fail("no log-in within %s s".formatted(Limits.LOGIN.toSeconds()));
-                    }
-                });
     }
 
     private void after(Duration delay, Runnable task) {
@@ -117,17 +119,29 @@ final class Login extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent tls && tls.isSuccess()) {
-            Optional<Subject> certified =
-                    Caller.certified(context.channel()).filter(_ -> takesCertificate);
-            hasCertificate = certified.isPresent();
-            certified.ifPresent(subject -> client.identify(subject.toString()));
-            if (!hasCertificate) {
+            Optional<Subject> known = principalWithoutLogin();
+            hasPrincipal = known.isPresent();
+            known.ifPresent(subject -> client.identify(subject.toString()));
+            if (!hasPrincipal) {
                 client.slot().use(NEWCOMER);
             } else if (client.takeSlot(slots)) {
                 client.slot().use(client.principal());
             }
         }
-        context.fireUserEventTriggered(event);
+        if (event instanceof IdleStateEvent && state == State.READING && !hasPrincipal) {
+            fail("the log-in made no progress for %s minutes".formatted(Limits.IDLE.toMinutes()));
+        } else {
+            context.fireUserEventTriggered(event);
+        }
+    }
+
+    private Optional<Subject> principalWithoutLogin() {
+        Optional<Subject> certified = Caller.certified(client.channel());
+        return switch (exempt) {
+            case NOBODY -> Optional.empty();
+            case CERTIFIED -> certified;
+            case EVERYONE -> Optional.of(certified.orElse(Caller.ANONYMOUS));
+        };
     }
 
     @Override
@@ -163,24 +177,27 @@ final class Login extends ChannelInboundHandlerAdapter {
         boolean fits = length >= 0 && length <= Limits.LOGIN_BYTES;
         boolean isOfLogin = hasBareTokens || isOfLogin(unread.getShort(Integer.BYTES));
         boolean isLoaded = logins.areLoaded();
-        boolean mayLogIn = !takesCertificate || !isLoaded || logins.areEnabled();
+        boolean mayLogIn = exempt == Exempt.NOBODY || !isLoaded || logins.areEnabled();
         boolean needsUsers =
                 exchange == null
-                        && (!hasCertificate
+                        && (!hasPrincipal
                                 || unread.getShort(Integer.BYTES) == ApiKeys.SASL_HANDSHAKE.id);
         if (needsUsers && !isLoaded) {
             state = State.AWAITING_USERS;
             awaitUsers(LOADING_POLLS);
-        } else if (hasCertificate && exchange == null && !(fits && isOfLogin && mayLogIn)) {
+        } else if (hasPrincipal && exchange == null && !(fits && isOfLogin && mayLogIn)) {
             handOver();
         } else if (!mayLogIn) {
-            fail("the client has no certificate, and the cluster has no users");
+            fail(
+                    "the client has no certificate, and the cluster has no users; "
+                            + ANONYMOUS_REMEDY);
         } else if (!isOfLogin) {
             fail("a request without a log-in; the client needs " + remedy());
         } else if (!fits) {
             fail("a request of more than %s bytes".formatted(Limits.LOGIN_BYTES));
         } else if (unread.readableBytes() >= Integer.BYTES + length) {
             ByteBuf frame = unread.skipBytes(Integer.BYTES).readSlice(length);
+            client.progressed(hasPrincipal ? client.principal() : NEWCOMER);
             if (exchange != null && hasBareTokens) {
                 evaluate(exchange, ByteBufUtil.getBytes(frame), Optional.empty());
             } else {
@@ -192,8 +209,8 @@ final class Login extends ChannelInboundHandlerAdapter {
     }
 
     private String remedy() {
-        if (takesCertificate) {
-            return "SASL_SSL or a certificate";
+        if (exempt != Exempt.NOBODY) {
+            return "SASL_SSL or a certificate" + (hasPrincipal ? "" : "; " + ANONYMOUS_REMEDY);
         }
         boolean hasTls = client.channel().pipeline().get(SslHandler.class) != null;
         return hasTls ? "SASL_SSL" : "SASL_PLAINTEXT";

@@ -86,6 +86,13 @@ final class Client {
         return Objects.requireNonNull(slot);
     }
 
+    /// Keeps a slow log-in from being evicted before idle ones. For the event loop.
+    void progressed(String slotUser) {
+        if (slot != null) {
+            slot.use(slotUser);
+        }
+    }
+
     /// An empty share of `budget`, which counts for this connection and its principal.
     MemoryPool.Share share(MemoryPool budget) {
         return budget.open(principal, this, isKnown);

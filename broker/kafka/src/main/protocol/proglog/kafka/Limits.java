@@ -14,9 +14,6 @@ final class Limits {
 
     static final int NEW_CONNECTIONS_OF_A_HOST = 500;
 
-    /// For a TLS handshake and a log-in together, on a port with passwords.
-    static final Duration LOGIN = Duration.ofSeconds(10);
-
     /// Of a request before the log-in.
     static final int LOGIN_BYTES = 4096;
 
@@ -30,7 +27,7 @@ final class Limits {
     static final int HASHING_THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 4);
 
     /// Kafka's `connections.max.idle.ms`, which is its only limit on a wait for a client: for a
-    /// handshake, for the next byte of a request, and for a response to be read.
+    /// handshake, for the next byte of a log-in or a request, and for a response to be read.
     static final Duration IDLE = Duration.ofMinutes(10);
 
     /// For so long a client may keep memory without progress, even if others wait for it.

@@ -13,6 +13,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateHandler;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,6 +32,7 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -142,6 +144,10 @@ final class LoginTest {
         }
 
         Peer(String host) {
+            this(host, Login.Exempt.CERTIFIED);
+        }
+
+        Peer(String host, Login.Exempt exempt) {
             channel =
                     new EmbeddedChannel() {
                         @Override
@@ -152,7 +158,8 @@ final class LoginTest {
             channel.freezeTime();
             client = new Client(channel, log);
             channel.pipeline()
-                    .addLast(new Login(logins, client, true, slots, _ -> {}, same -> same));
+                    .addLast(new IdleStateHandler(0, 0, Limits.IDLE.toSeconds(), TimeUnit.SECONDS))
+                    .addLast(new Login(logins, client, exempt, slots, _ -> {}, same -> same));
         }
 
         /// Takes a slot for newcomers and completes a TLS handshake. It can send nothing
@@ -275,7 +282,7 @@ final class LoginTest {
         }
 
         Peer isLoggedInAs(String name) {
-            pass(Limits.LOGIN.multipliedBy(2));
+            pass(Limits.IDLE.multipliedBy(2));
             assertThat(channel.isOpen()).isTrue();
             assertThat(channel.attr(Caller.USER).get()).isEqualTo(new Subject(name));
             assertThat(channel.pipeline().get(Login.class)).isNull();
@@ -443,13 +450,41 @@ final class LoginTest {
     }
 
     @Test
-    void progressDoesNotExtendTheTimeForALogIn() {
+    void eachStepOfALogInMayTakeAsLongAsAConnectionMayBeIdle() throws IOException {
+        Duration pause = Limits.IDLE.minusSeconds(1);
         Peer peer = new Peer();
-        peer.pass(Limits.LOGIN.minusSeconds(1));
-        peer.handshake(SCRAM, 1).pass(Duration.ofSeconds(1));
+        peer.pass(pause);
+        peer.handshake(SCRAM, 1).pass(pause);
+        String proof = peer.prove(SCRAM, "n,,n=bob", "ink", 2, nonce -> nonce);
+        peer.pass(pause);
+        peer.token(proof, 2);
+
+        peer.isLoggedInAs("bob");
+        assertThat(audit).isEmpty();
+    }
+
+    @Test
+    void aLogInWithoutProgressEnds() {
+        Peer peer = new Peer();
+        peer.handshake(SCRAM, 1).pass(Limits.IDLE);
 
         peer.isRejectedAfterADelay();
-        assertThat(audit).singleElement().asString().contains("no log-in within 10 s");
+        assertThat(audit).singleElement().asString().contains("no progress for 10 minutes");
+    }
+
+    @Test
+    void aSlowLogInIsEvictedAfterIdleConnections() {
+        List<Peer> peers = Stream.generate(Peer::new).limit(18).toList();
+        peers.forEach(peer -> {
+            assertThat(peer.client.takeSlot(newcomers)).isTrue();
+            peer.client.slot().use(Login.NEWCOMER);
+        });
+        Peer slow = peers.getFirst().handshake(SCRAM, 1);
+
+        assertThat(new Peer().client.takeSlot(newcomers)).isTrue();
+
+        assertThat(slow.channel.isOpen()).isTrue();
+        assertThat(peers).filteredOn(peer -> !peer.channel.isOpen()).hasSize(1);
     }
 
     @Test
@@ -499,13 +534,25 @@ final class LoginTest {
         Peer certified = new Peer().connect(certifiedTls);
         Peer anonymous = new Peer().connect(anonymousTls);
         for (Peer peer : List.of(certified, anonymous)) {
-            peer.pass(Limits.LOGIN);
+            peer.pass(Limits.IDLE);
             peer.pass(Limits.FAILED_LOGIN_DELAY);
         }
 
         assertThat(certified.channel.isOpen()).isTrue();
         assertThat(anonymous.channel.isOpen()).isFalse();
-        assertThat(audit).singleElement().asString().contains("no log-in within 10 s");
+        assertThat(audit).singleElement().asString().contains("no progress for 10 minutes");
+    }
+
+    @Test
+    void aClientWithoutACertificateNeedsNoLogInIfEveryoneIsExempt() {
+        Peer anonymous = new Peer("127.0.0.1", Login.Exempt.EVERYONE).connect(anonymousTls);
+        ByteBuf request = anonymous.frame(new MetadataRequestData(), 12);
+
+        anonymous.channel.pipeline().context(SslHandler.class).fireChannelRead(request.copy());
+
+        assertThat(anonymous.channel.inboundMessages()).containsExactly(request);
+        assertThat(anonymous.client.principal()).isEqualTo("ANONYMOUS");
+        assertThat(newcomers.taken()).isZero();
     }
 
     @Test
@@ -568,7 +615,7 @@ final class LoginTest {
     void theDelayOfASuccessDoesNotCountAgainstTheTimeForALogIn() throws IOException {
         logins.suspect(InetAddress.ofLiteral("127.0.0.1"));
         Peer late = new Peer();
-        late.pass(Limits.LOGIN.minusMillis(1));
+        late.pass(Limits.IDLE.minusMillis(1));
 
         late.claim(SCRAM, "bob", "ink", 2).isLoggedInAs("bob");
     }

@@ -42,6 +42,8 @@ record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> 
                     Setting.KAFKA_LISTENERS,
                     Setting.KAFKA_ADVERTISED_LISTENERS,
                     Setting.KAFKA_PROTOCOL_MAP,
+                    Setting.KAFKA_SSL_CLIENT_AUTH,
+                    Setting.KAFKA_SSL_ENABLED_PROTOCOLS,
                     Setting.KAFKA_AUTO_CREATE,
                     Setting.TRANSACTION_MAX_TIMEOUT,
                     Setting.OTLP_ENDPOINT,

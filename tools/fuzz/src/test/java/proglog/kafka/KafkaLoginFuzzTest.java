@@ -11,6 +11,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,7 +46,7 @@ final class KafkaLoginFuzzTest {
 
     private static final Pattern NONCE = Pattern.compile("r=([^,]+),s=");
     private static final Pattern AUDIT =
-            Pattern.compile("unauthenticated (subject=\"ann\" )?reason=\"[ -~]{1,99}\" method.*");
+            Pattern.compile("unauthenticated (subject=\"ann\" )?reason=\"[ -~]{1,199}\" method.*");
 
     private static Users users;
 
@@ -75,7 +76,7 @@ final class KafkaLoginFuzzTest {
                         new Login(
                                 logins,
                                 new Client(channel, log),
-                                true,
+                                Login.Exempt.CERTIFIED,
                                 slots,
                                 _ -> {},
                                 same -> same));
@@ -88,10 +89,10 @@ final class KafkaLoginFuzzTest {
                 nonce = found.find() ? found.group(1) : nonce;
             }
         }
-        for (Duration wait : List.of(Limits.LOGIN, Limits.FAILED_LOGIN_DELAY)) {
-            channel.advanceTimeBy(wait.toMillis(), TimeUnit.MILLISECONDS);
-            channel.runPendingTasks();
-        }
+        channel.runPendingTasks();
+        channel.pipeline().fireUserEventTriggered(IdleStateEvent.ALL_IDLE_STATE_EVENT);
+        channel.advanceTimeBy(Limits.FAILED_LOGIN_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+        channel.runPendingTasks();
 
         assertFalse(channel.isOpen());
         assertTrue(channel.inboundMessages().isEmpty());
