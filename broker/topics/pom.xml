@@ -148,6 +148,7 @@
             <configuration>
               <sources>
                 <source>src/main/warnings</source>
+                <source>src/main/reach</source>
                 <source>src/main/backups</source>
                 <source>src/main/services</source>
                 <source>src/main/permissions</source>

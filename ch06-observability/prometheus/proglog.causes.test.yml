@@ -406,6 +406,16 @@ tests:
         exp_samples:
           - {labels: '{alertname="ProglogZoneMissing"}', value: 1}
 
+  - name: a node cannot be reached as it advertises
+    interval: 1m
+    input_series:
+      - {series: 'proglog_node_warning{job="proglog", instance="a", proglog_node="node-a", proglog_warning="unreachable"}', values: '1x30'}
+    promql_expr_test:
+      - eval_time: 30m
+        expr: count by (alertname) (max_over_time(ALERTS{alertstate="firing"}[1d]))
+        exp_samples:
+          - {labels: '{alertname="ProglogUnreachable"}', value: 1}
+
   - name: two background tasks fail once
     interval: 1m
     input_series:

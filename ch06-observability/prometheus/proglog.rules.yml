@@ -226,6 +226,17 @@ groups:
             It counts as a zone of its own, so one real zone may hold a majority of a partition. Restart it with the
             setting zone, and run `proglog rebalance`.
 
+      - alert: ProglogUnreachable
+        expr: max by (job, namespace, instance, proglog_node) (proglog_node_warning{job="proglog", proglog_warning="unreachable"} == 1)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/operating.md#proglogunreachable
+          summary: '{{ $labels.proglog_node }} ({{ $labels.instance }}) cannot be reached as it advertises'
+          description: >-
+            A client that follows its advertised addresses misses the node, or rejects its certificate. `proglog servers`
+            and the server log name the address or the certificate, and the remedy.
+
       # ProglogCopyMissing covers the two reasons that are left out.
       - record: log:proglog_at_risk:reasons
         expr: |

@@ -75,7 +75,7 @@ record CertificateDiagnosis(List<X509Certificate> authorities, Path authorityFil
         }
     }
 
-    private static boolean isMadeFor(Role role, X509Certificate certificate) {
+    static boolean isMadeFor(Role role, X509Certificate certificate) {
         try {
             List<String> usages = certificate.getExtendedKeyUsage();
             return usages == null

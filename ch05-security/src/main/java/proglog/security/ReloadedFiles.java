@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +27,7 @@ final class ReloadedFiles<T> implements AutoCloseable {
     private static final Logger logger = LoggerFactory.getLogger(ReloadedFiles.class);
 
     private final List<Path> files;
-    private final Parser<T> parser;
+    private Parser<T> parser; // guarded by this
     private final BackgroundThread thread;
     private FileContents seen; // at the last check; guarded by this
     private boolean isRejected; // the parser rejected `seen`; guarded by this
@@ -92,6 +94,16 @@ final class ReloadedFiles<T> implements AutoCloseable {
             logOnce(String.valueOf(failure.getMessage()));
             return false;
         }
+    }
+
+    /// From now on, `change` of the parser is the parser.
+    synchronized void parseBy(UnaryOperator<Parser<T>> change) {
+        parser = change.apply(parser);
+    }
+
+    /// Makes the next check parse the files, even if they have not changed.
+    synchronized void parseAgain() {
+        seen = new FileContents(Map.of());
     }
 
     /// Whether the value matched the files at the last check.

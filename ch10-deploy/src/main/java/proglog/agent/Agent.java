@@ -116,6 +116,7 @@ public final class Agent implements AutoCloseable {
         List<BindableService> services = broker.start(config, health);
         logs.expectOnAllNodes(clients::digests);
         logs.expectOnAllNodes(ClientCaFile.watch(config.server().authority(), parts));
+        logs.watchReach(Endpoints.of(config), clients.tls(), wiring.peers());
         admin.addNote("logs", logs::readinessNote);
         parts.add(HealthMetrics.show(health, telemetry), Runnable::run);
         broker.serveHttp(admin, console);

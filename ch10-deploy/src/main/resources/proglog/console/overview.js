@@ -23,6 +23,7 @@ const CATCH_UP = 10000; // milliseconds after which a replica that lacks a recor
 /** The tone of each warning that a node reports, and its words for one node and for several. @type {Record<string, ['warn' | 'bad', string, string]>} */
 const KINDS = {
   disk_full: ['bad', 'has a full disk', 'have a full disk'],
+  unreachable: ['warn', 'cannot be reached as it advertises', 'cannot be reached as they advertise'],
   disk_filling: ['warn', 'is running out of disk space', 'are running out of disk space'],
   limit_near: ['warn', 'is near a limit', 'are near a limit'],
   overloaded: ['warn', 'is overloaded', 'are overloaded'],

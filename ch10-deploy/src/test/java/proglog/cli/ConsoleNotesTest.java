@@ -40,6 +40,21 @@ final class ConsoleNotesTest {
     }
 
     @Test
+    void warnsOfANodeThatCannotBeReached() {
+        StringWriter text = new StringWriter();
+
+        ConsoleNotes.parse(
+                        """
+                        {"nodes": [{"node": "c"}],
+                         "warnings": {"c": {"unreachable": "cannot be reached", "overloaded": "is"}}}
+                        """)
+                .orElseThrow()
+                .print(new PrintWriter(text));
+
+        assertThat(text.toString().lines()).containsExactly("warning: c cannot be reached");
+    }
+
+    @Test
     void ignoresAPageThatIsNoJson() {
         assertThat(ConsoleNotes.parse("<html>")).isEmpty();
     }

@@ -93,7 +93,7 @@ public final class KafkaPort implements AutoCloseable {
         if (admitsAnonymous) {
             logger.warn(
                     "kafka-ssl-client-auth is {}: on kafka-port and on a listener with SSL, {} is"
-                        + " User:ANONYMOUS unless it logs in",
+                            + " User:ANONYMOUS unless it logs in",
                     setup.tls().clientAuth(),
                     setup.tls().clientAuth() == KafkaTls.ClientAuth.NONE
                             ? "every client, even with a certificate,"

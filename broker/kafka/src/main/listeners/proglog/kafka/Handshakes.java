@@ -52,7 +52,7 @@ final class Handshakes {
         } else if (reason.equals("it does not speak TLS")) {
             return Optional.of(
                     "such a client needs a PLAINTEXT or SASL_PLAINTEXT listener in"
-                        + " kafka-listeners");
+                            + " kafka-listeners");
         } else if (reason.startsWith("it does not offer TLS")) {
             return KafkaTls.PROTOCOLS.stream()
                     .filter(one -> !settings.protocols().contains(one))

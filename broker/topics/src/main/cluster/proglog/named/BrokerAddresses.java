@@ -12,6 +12,9 @@ final class BrokerAddresses {
     /// The listener of `kafka-port`, which is all that a node of an earlier version has.
     static final String UNNAMED = "KAFKA_PORT";
 
+    /// The label of the warning that a node cannot be reached as it advertises.
+    static final String UNREACHABLE = "unreachable";
+
     private final Map<String, Reported> nodes = new ConcurrentHashMap<>();
     private volatile List<ListenerReport> own = List.of();
 

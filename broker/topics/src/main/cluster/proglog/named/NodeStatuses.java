@@ -300,6 +300,11 @@ final class NodeStatuses {
         return known;
     }
 
+    /// The nodes of the cluster now, even if this node does not poll them.
+    List<ClusterNode> members() {
+        return cluster.nodes();
+    }
+
     /// Like [#formats], with -1 for each node whose format is unknown.
     Map<String, Integer> formatsOfAll() {
         Map<String, Integer> all = new TreeMap<>(Map.of(self, ClusterFormat.OWN));

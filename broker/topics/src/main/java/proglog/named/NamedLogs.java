@@ -39,6 +39,7 @@ import proglog.named.v1.LogState;
 import proglog.observability.Telemetry;
 import proglog.security.Action;
 import proglog.security.Authorizer;
+import proglog.security.MutualTls;
 
 /// The partitions of a node. The node joins its cluster with an engine of [#around], and then calls
 /// [#start]. Thread-safe, except [#start] and [#close].
@@ -224,6 +225,12 @@ public final class NamedLogs implements AutoCloseable {
     /// Also warns when the `total` of failed log-ins grows fast.
     public void watchFailedLogins(LongSupplier total) {
         watch.countFailedLogins(total);
+    }
+
+    /// Also warns while clients that follow `endpoints` would miss this node, or they or other
+    /// nodes would reject its certificate. It holds back a new certificate with that fault.
+    public void watchReach(List<Endpoint> endpoints, MutualTls clients, MutualTls peers) {
+        watch.repeat(ReachCheck.start(routes().node(), endpoints, clients, peers));
     }
 
     /// The partitions as topics, for Kafka's port.

@@ -125,8 +125,8 @@ record ReplicaContext(
         return !catalogue().isInUse() && "".equals(kafkaAddress.get());
     }
 
-    /// The nodes that differ from the others, are being emptied, or have a listener without TLS. An
-    /// idle node asks them first, for a second at most.
+    /// The nodes that differ from the others, are being emptied, have a listener without TLS, or
+    /// cannot be reached as they advertise. An idle node asks them first, for a second at most.
     List<NodeNote> notes() {
         if (isIdle()) {
             reports.poll(); // only a poll drops the report of a node that is down
@@ -141,12 +141,20 @@ record ReplicaContext(
                                 .setIsDraining(isEmptied.test(node.name()))
                                 .addAllUnencryptedListeners(
                                         reports.addresses().unencrypted(node.name()))
+                                .setUnreachable(unreachable(node.name()))
                                 .build())
                 .filter(note ->
                         note.getDifferencesCount() > 0
                                 || note.getIsDraining()
-                                || note.getUnencryptedListenersCount() > 0)
+                                || note.getUnencryptedListenersCount() > 0
+                                || !note.getUnreachable().isEmpty())
                 .toList();
+    }
+
+    private String unreachable(String node) {
+        return reports.of(node)
+                .map(report -> report.getWarningsOrDefault(BrokerAddresses.UNREACHABLE, ""))
+                .orElse("");
     }
 
     /// The configuration of this node's `replica` of `partition`.

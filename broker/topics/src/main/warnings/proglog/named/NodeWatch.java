@@ -23,6 +23,7 @@ final class NodeWatch {
     private final Trend failures = new Trend();
     private final List<Supplier<Map<String, Double>>> otherLimits = new CopyOnWriteArrayList<>();
     private volatile LongSupplier failedLogins = () -> 0;
+    private volatile Supplier<List<String>> reachFaults = List::of;
     private volatile Map<String, String> warnings = Map.of();
     private volatile boolean isReady = true;
     private volatile Optional<Vitals> latest = Optional.empty();
@@ -37,6 +38,10 @@ final class NodeWatch {
 
     void countFailedLogins(LongSupplier total) {
         failedLogins = total;
+    }
+
+    void repeat(ReachCheck check) {
+        reachFaults = check::faults;
     }
 
     CpuWait cpuWait() {
@@ -68,7 +73,8 @@ final class NodeWatch {
                         fullest(limits),
                         cpuWait.mean(),
                         failures.increase(),
-                        lacksZone(node));
+                        lacksZone(node),
+                        reachFaults.get());
         Map<String, String> found = new HashMap<>();
         for (Warning warning : Warning.values()) {
             warning.of(vitals).ifPresent(sentence -> found.put(warning.label(), sentence));

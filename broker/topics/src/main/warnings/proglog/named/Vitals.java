@@ -9,8 +9,14 @@ import java.util.Optional;
 /// @param cpuWait see [CpuWait]
 /// @param failedLogins within the last five minutes
 /// @param lacksZone whether the node has no zone, although another node has one
+/// @param reachFaults what [ReachCheck] has found
 record Vitals(
-        Disk disk, List<Usage> limits, Duration cpuWait, long failedLogins, boolean lacksZone) {
+        Disk disk,
+        List<Usage> limits,
+        Duration cpuWait,
+        long failedLogins,
+        boolean lacksZone,
+        List<String> reachFaults) {
 
     /// @param room the bytes that appends may still take
     /// @param timeLeft until there is no room; empty unless the room shrinks steadily

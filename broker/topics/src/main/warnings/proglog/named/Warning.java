@@ -13,7 +13,8 @@ enum Warning {
     LIMIT_NEAR,
     OVERLOADED,
     FAILED_LOGINS,
-    ZONE_MISSING;
+    ZONE_MISSING,
+    UNREACHABLE;
 
     private static final Duration DISK_NOTICE = Duration.ofHours(6);
     private static final Duration LONG_CPU_WAIT = Duration.ofMillis(50);
@@ -51,6 +52,11 @@ enum Warning {
                             "has no zone, unlike other nodes, so one zone may hold a majority of a"
                                 + " partition; restart it with the setting zone, and run proglog"
                                 + " rebalance");
+            case UNREACHABLE ->
+                    when(
+                            !node.reachFaults().isEmpty(),
+                            "cannot be reached as it advertises: "
+                                    + String.join("; ", node.reachFaults()));
         };
     }
 

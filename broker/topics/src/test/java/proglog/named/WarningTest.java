@@ -33,7 +33,7 @@ final class WarningTest {
                         GIB * gibibytes.applyAsLong(minutes),
                         1000 * GIB,
                         trend(minutes, at -> GIB * gibibytes.applyAsLong(at)).timeToZero());
-        return new Vitals(disk, List.of(), Duration.ZERO, 0, false);
+        return new Vitals(disk, List.of(), Duration.ZERO, 0, false, List.of());
     }
 
     @Test
@@ -62,7 +62,15 @@ final class WarningTest {
         for (int minutes = 0; minutes < 30; minutes++) {
             long failed = trend(minutes, at -> at < 12 ? at : at + 20).increase();
 
-            assertThat(warnings(new Vitals(EMPTY, List.of(), Duration.ZERO, failed, false)))
+            assertThat(
+                            warnings(
+                                    new Vitals(
+                                            EMPTY,
+                                            List.of(),
+                                            Duration.ZERO,
+                                            failed,
+                                            false,
+                                            List.of())))
                     .isEqualTo(
                             minutes >= 12 && minutes < 17
                                     ? List.of(Warning.FAILED_LOGINS)
@@ -74,7 +82,7 @@ final class WarningTest {
     void manyWaitsAreOverloadButOnePauseIsNot() {
         CpuWait wait = new CpuWait();
         Supplier<List<Warning>> now =
-                () -> warnings(new Vitals(EMPTY, List.of(), wait.mean(), 0, false));
+                () -> warnings(new Vitals(EMPTY, List.of(), wait.mean(), 0, false, List.of()));
 
         wait.add(Duration.ofHours(1).toNanos());
         assertThat(now.get()).isEmpty();
@@ -93,7 +101,7 @@ final class WarningTest {
 
         assertThat(
                         Warning.LIMIT_NEAR
-                                .of(new Vitals(EMPTY, limits, Duration.ZERO, 0, false))
+                                .of(new Vitals(EMPTY, limits, Duration.ZERO, 0, false, List.of()))
                                 .orElseThrow())
                 .startsWith("uses 85% of the limit positions;")
                 .doesNotContain("secret");

@@ -22,8 +22,9 @@ import proglog.v1.Server;
         name = "servers",
         description =
                 "Lists the servers of a cluster, as known to one of them. Standard error shows the"
-                        + " cluster's format, which is the newest that all its nodes read, and the"
-                        + " nodes that are draining or whose files or settings differ.",
+                    + " cluster's format, which is the newest that all its nodes read, and the"
+                    + " nodes that are draining, whose files or settings differ, or that cannot be"
+                    + " reached as they advertise.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:listed",

@@ -19,16 +19,23 @@ final class ConsoleNotes {
 
     static Optional<NodeNotes> parse(String page) {
         try {
-            JsonNode nodes = JsonMapper.shared().readTree(page).path("nodes");
-            return Optional.of(new NodeNotes(nodes.valueStream().map(ConsoleNotes::note).toList()));
+            JsonNode all = JsonMapper.shared().readTree(page);
+            return Optional.of(
+                    new NodeNotes(
+                            all.path("nodes")
+                                    .valueStream()
+                                    .map(one -> note(one, all.path("warnings")))
+                                    .toList()));
         } catch (JacksonException _) {
             return Optional.empty();
         }
     }
 
-    private static NodeNote note(JsonNode json) {
+    private static NodeNote note(JsonNode json, JsonNode warnings) {
+        String node = json.path("node").asString();
         return NodeNote.newBuilder()
-                .setNode(json.path("node").asString())
+                .setNode(node)
+                .setUnreachable(warnings.path(node).path("unreachable").asString(""))
                 .addAllDifferences(texts(json.path("differences")))
                 .addAllUnencryptedListeners(texts(json.path("unencryptedListeners")))
                 .setIsDraining(json.path("isDraining").asBoolean())

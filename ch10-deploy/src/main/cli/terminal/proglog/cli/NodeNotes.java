@@ -6,13 +6,18 @@ import proglog.VisibleText;
 import proglog.logs.v1.NodeNote;
 
 /// What `status` and `servers` say about the nodes that differ from the others, are being emptied,
-/// or have a listener without TLS.
+/// have a listener without TLS, or cannot be reached as they advertise.
 record NodeNotes(List<NodeNote> notes) {
 
     void print(PrintWriter out) {
         for (NodeNote note : notes) {
             List.copyOf(note.getDifferencesList())
                     .forEach(text -> out.println("warning: " + VisibleText.line(text)));
+            if (!note.getUnreachable().isEmpty()) {
+                out.println(
+                        "warning: "
+                                + VisibleText.line(note.getNode() + " " + note.getUnreachable()));
+            }
             if (note.getUnencryptedListenersCount() > 0) {
                 out.println(
                         VisibleText.line(
