@@ -109,7 +109,7 @@ record OwnCertificate(TlsMaterial material, Role role, Instant now) {
                 isPeer()
                         ? "add that CA to the CA file of all nodes"
                         : "if the clients trust that CA, append its certificates up to the root to"
-                              + " the certificate's file";
+                                + " the certificate's file";
         return Optional.of(
                 "has no valid chain from its issuer %s to a CA that the node knows: %s"
                         .formatted(

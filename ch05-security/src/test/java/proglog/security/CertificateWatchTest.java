@@ -103,7 +103,7 @@ final class CertificateWatchTest {
         assertThat(watch.check())
                 .containsExactly(
                         "the server certificate is not for the advertised host other.example: issue"
-                            + " one that names this host");
+                                + " one that names this host");
     }
 
     @Test

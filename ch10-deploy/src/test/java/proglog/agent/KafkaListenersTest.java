@@ -318,7 +318,7 @@ final class KafkaListenersTest {
         assertRejected(
                 () -> encrypted("a", "SSL", Optional.empty()),
                 "it presented no certificate; to admit such clients as User:ANONYMOUS, set"
-                    + " kafka-ssl-client-auth to requested");
+                        + " kafka-ssl-client-auth to requested");
     }
 
     private static void assertRejected(Callable<RawKafka> connect, String line) {
@@ -383,7 +383,7 @@ final class KafkaListenersTest {
         assertRejected(
                 () -> new RawKafka(withTls12(tls, "a")),
                 "it does not offer TLS 1.3; to admit a client with TLSv1.2, add TLSv1.2 to"
-                    + " kafka-ssl-enabled-protocols");
+                        + " kafka-ssl-enabled-protocols");
     }
 
     @Test

@@ -43,7 +43,7 @@ final class WhatClientsMeetTest {
             awaitLine(
                     logged,
                     "stay in force: the server certificate is not for the advertised host"
-                        + " 127.0.0.1");
+                            + " 127.0.0.1");
             Map<String, Object> oneWay = kafka.settings("root");
             oneWay.keySet().removeIf(name -> name.startsWith("ssl.keystore"));
             try (Admin client = Admin.create(oneWay)) {
@@ -71,7 +71,7 @@ final class WhatClientsMeetTest {
                 Background.until(() -> unreachable(root).size() == 2);
                 String sentence =
                         "cannot be reached as it advertises: it advertises the same address %s as"
-                            + " %s: give each node its own in advertise-kafka-addr";
+                                + " %s: give each node its own in advertise-kafka-addr";
                 assertThat(unreachable(root))
                         .isEqualTo(
                                 Map.of(
