@@ -62,7 +62,8 @@ final class KnownTopics {
                         .collect(
                                 Collectors.toMap(
                                         LogState::getId,
-                                        partition -> History.of(partition).epoch()));
+                                        partition -> History.of(partition).epoch(),
+                                        Math::max)); // an earlier version may have repeated an id
         if (!epochs.equals(before)) {
             groups.forEach((name, group) -> rewind(name, group, recovered, now));
         }

@@ -77,9 +77,11 @@ final class ManyTopicsTest {
     }
 
     @Test
-    void theFirstTopicsOfAClusterHaveOneOrigin() {
-        assertThat(Stream.of("a", "b", "c").map(name -> first(name).getId() >>> Integer.SIZE))
-                .containsOnly((long) broker.topics().catalogue().getOrigin());
+    void theCatalogueAllocatesTheIdsOfTheFirstTopics() {
+        assertThat(Stream.of("a", "b", "c").map(name -> first(name).getId() - first("a").getId()))
+                .containsExactly(0L, 1L, 2L);
+        assertThat(broker.topics().catalogue().getOriginsList())
+                .containsExactly((int) (first("a").getId() >>> Integer.SIZE));
     }
 
     @Test

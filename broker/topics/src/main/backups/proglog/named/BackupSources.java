@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -132,9 +133,10 @@ final class BackupSources implements MomentSearch.Cluster {
 
     @Override
     public Set<Long> logs() {
+        Collection<LogState> all = node.catalogue().state().getLogsMap().values();
+        all.forEach(node.catalogue().sharedIds()::requireServed);
         partitions =
-                node.catalogue().state().getLogsMap().values().stream()
-                        .collect(Collectors.toMap(LogState::getId, partition -> partition));
+                all.stream().collect(Collectors.toMap(LogState::getId, partition -> partition));
         Set<Long> logs = new HashSet<>(partitions.keySet());
         logs.add(PinnedSnapshots.DEFAULT_LOG);
         return logs;

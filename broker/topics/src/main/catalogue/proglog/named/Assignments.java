@@ -27,11 +27,6 @@ final class Assignments {
         return Long.parseUnsignedLong(group, "log-".length(), group.lastIndexOf('-'), 16);
     }
 
-    /// Which cluster has created the partition `id`.
-    static int origin(long id) {
-        return (int) (id >>> Integer.SIZE);
-    }
-
     static Optional<CopyState> on(LogState partition, String node) {
         return partition.getCopiesList().stream()
                 .filter(replica -> replica.getNode().equals(node))

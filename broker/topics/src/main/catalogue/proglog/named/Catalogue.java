@@ -33,6 +33,7 @@ final class Catalogue {
     // the second is never older than the first.
     private volatile CatalogueState applied = CatalogueState.getDefaultInstance();
     private volatile CatalogueState state = CatalogueState.getDefaultInstance();
+    private volatile SharedIds shared = SharedIds.of(state); // written before the state
 
     /// @param onChange must not block
     Catalogue(Runnable onChange) {
@@ -41,6 +42,11 @@ final class Catalogue {
 
     CatalogueState state() {
         return state;
+    }
+
+    /// The shared ids of a state that is no older than any that [#state] has returned.
+    SharedIds sharedIds() {
+        return shared;
     }
 
     /// Whether the node with this `report` knows of a later change of topics or of the registry.
@@ -100,7 +106,7 @@ final class Catalogue {
                         NodeEntries.reseeded(
                                 before.getRegistry(), change.getReseed().getNode(), index));
             }
-            return after.build();
+            return after.clearLastId().build();
         }
         List<LogState> partitions = new ArrayList<>(change.getPutList());
         partitions.addAll(change.getDeleteList());
@@ -110,15 +116,39 @@ final class Catalogue {
                 || (change.hasPlacement() && change.getPlacement() != before.getPlacement())) {
             return before;
         }
+        after.setFormat(Math.max(before.getFormat(), change.getFormat()));
+        boolean allocates = after.getFormat() >= ClusterFormat.ALLOCATED_IDS;
         if (change.hasPlacement()) {
-            after.setPlacement(index).setOrigin(Assignments.origin(partitions.getFirst().getId()));
+            after.setPlacement(index);
+        }
+        if (allocates) {
+            after.addAllOnceSharedIds(newlyUnshared(before, change.getDeleteList()));
+        } else if (change.hasPlacement()) {
+            after.setOrigin(PartitionIds.origin(partitions.getFirst().getId()));
         }
         for (LogState partition : change.getPutList()) {
-            after.putLogs(partition.getName(), partition.toBuilder().setRevision(index).build());
+            LogState.Builder stored = partition.toBuilder().setRevision(index);
+            if (allocates && partition.getRevision() == 0) {
+                stored.setId(PartitionIds.allocate(after, partition.getId()));
+            }
+            after.putLogs(partition.getName(), stored.build());
             after.setFormat(Math.max(after.getFormat(), new TopicSettings(partition).format()));
         }
         change.getDeleteList().forEach(partition -> after.removeLogs(partition.getName()));
         return after.build();
+    }
+
+    // A node that is down during the deletion must still learn that it may not delete the files.
+    private static List<Long> newlyUnshared(CatalogueState before, List<LogState> deleted) {
+        if (deleted.isEmpty()) {
+            return List.of();
+        }
+        SharedIds shared = SharedIds.of(before);
+        return deleted.stream()
+                .map(LogState::getId)
+                .filter(id -> shared.isShared(id) && !shared.former().contains(id))
+                .distinct()
+                .toList();
     }
 
     /// The revision of the partition `name`; 0 if there is no such partition.
@@ -149,7 +179,9 @@ final class Catalogue {
     }
 
     private synchronized void change(CatalogueState next) {
-        state = state.equals(applied) || version(next) >= version(state) ? next : state;
+        if (state.equals(applied) || version(next) >= version(state)) {
+            show(next);
+        }
         applied = next;
         onChange.run();
     }
@@ -157,9 +189,18 @@ final class Catalogue {
     /// Adopts `other`, which some node has applied, if it is newer than what this node knows.
     synchronized void learn(CatalogueState other) {
         if (version(other) > version(state)) {
-            state = other;
+            show(other);
             onChange.run();
         }
+    }
+
+    // Only a creation or a deletion changes which ids are shared.
+    private void show(CatalogueState next) {
+        if (next.getPlacement() != state.getPlacement()
+                || next.getLogsCount() != state.getLogsCount()) {
+            shared = SharedIds.of(next);
+        }
+        state = next;
     }
 
     // The index of the last change. A deletion leaves no revision, but it moves the placement.
@@ -172,7 +213,7 @@ final class Catalogue {
     /// Clears the catalogue before the default log is replayed from its beginning.
     synchronized void clear() {
         applied = CatalogueState.getDefaultInstance();
-        state = CatalogueState.getDefaultInstance();
+        show(applied);
     }
 
     void apply(long index, ByteBuffer command) {

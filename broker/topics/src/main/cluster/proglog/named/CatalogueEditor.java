@@ -240,6 +240,9 @@ record CatalogueEditor(
         before.getLogsMap().values().stream()
                 .filter(partition -> !after.containsLogs(partition.getName()))
                 .forEach(change::addDelete);
+        if (after.getFormat() > before.getFormat()) {
+            change.setFormat(after.getFormat());
+        }
         return (addsReplica || isOfTopic ? change.setPlacement(before.getPlacement()) : change)
                 .build();
     }

@@ -34,24 +34,27 @@ final class AssignedPartitions {
         Map<String, LogState> before = seen.getLogsMap();
         Map<String, LogState> after = all.getLogsMap();
         seen = all;
+        Set<Long> touched = new HashSet<>();
         before.forEach((name, was) -> {
             LogState now = after.get(name);
             if (now == null || now.getId() != was.getId()) {
-                here.remove(was.getId());
+                touched.add(was.getId());
                 changed.add(was.getId()); // also for files that were set aside
             }
         });
         after.forEach((name, now) -> {
-            if (now.equals(before.get(name))) {
-                return;
-            }
-            if (Assignments.on(now, node).isPresent()) {
-                here.put(now.getId(), now);
-                changed.add(now.getId());
-            } else if (here.remove(now.getId()) != null) {
-                changed.add(now.getId());
+            if (!now.equals(before.get(name))) {
+                touched.add(now.getId());
             }
         });
+        touched.stream().filter(id -> here.remove(id) != null).forEach(changed::add);
+        // By id, so that a partition returns when another one with its id is deleted.
+        for (LogState now : after.values()) {
+            if (touched.contains(now.getId()) && Assignments.on(now, node).isPresent()) {
+                here.put(now.getId(), now);
+                changed.add(now.getId());
+            }
+        }
         return changed;
     }
 }

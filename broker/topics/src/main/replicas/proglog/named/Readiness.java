@@ -81,7 +81,8 @@ final class Readiness {
                 waiting.add(
                         partition.getName()
                                 + ": a later version has written it; upgrade this node");
-            } else if (areFresh && isStranded(replicas, own)) {
+            } else if (node.catalogue().sharedIds().isShared(partition.getId())
+                    || (areFresh && isStranded(replicas, own))) {
                 stranded.add(partition.getName());
             } else if (reason.isPresent()) {
                 waiting.add("%s: %s".formatted(partition.getName(), reason.get()));

@@ -54,6 +54,7 @@ final class Reconciler {
     private Deadline elections = Deadline.after(Duration.ZERO); // until then some have just begun
     private List<ClusterNode> nodes = List.of();
     private CatalogueState all = CatalogueState.getDefaultInstance();
+    private List<String> advised = List.of();
     private boolean hasSwept;
 
     /// @param replaceAfter the setting of that name
@@ -166,6 +167,7 @@ final class Reconciler {
         List<ClusterNode> before = nodes;
         all = node.catalogue().state();
         nodes = node.reports().nodes();
+        logSharedIds();
         Set<Long> ids = due.changed();
         for (long id : assigned.update(all)) {
             keep(id);
@@ -175,6 +177,12 @@ final class Reconciler {
             ids.addAll(replicas.keySet());
         }
         return ids;
+    }
+
+    private void logSharedIds() {
+        List<String> advice = node.catalogue().sharedIds().advice();
+        advice.stream().filter(line -> !advised.contains(line)).forEach(logger::error);
+        advised = advice;
     }
 
     // Returns whether other nodes should hear of the replica at once.
@@ -219,7 +227,7 @@ final class Reconciler {
         }
         DurableFiles.createDirectories(ReplicaFiles.root(node.data()));
         for (long id : ReplicaFiles.ids(node.data())) {
-            if (Assignments.origin(id) == all.getOrigin() && assigned.find(id).isEmpty()) {
+            if (PartitionIds.isOwn(all, PartitionIds.origin(id)) && assigned.find(id).isEmpty()) {
                 keep(id);
                 agenda.add(id);
             }
@@ -239,7 +247,9 @@ final class Reconciler {
 
     /// This node's replica of `partition`, if it is open.
     Optional<Replica> open(LogState partition) {
-        return open(partition.getId()).filter(replica -> replica.isOf(partition));
+        return open(partition.getId())
+                .filter(replica -> replica.isOf(partition))
+                .filter(_ -> !node.catalogue().sharedIds().isShared(partition.getId()));
     }
 
     private Optional<Replica> open(long id) {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import proglog.BackgroundThread;
 import proglog.Deadline;
 import proglog.grpc.Failures;
@@ -17,7 +16,6 @@ import proglog.named.v1.Registry;
 /// without that port writes none. Thread-safe.
 final class Registration {
 
-    private static final Duration RESTART = Duration.ofMinutes(5);
     private static final Duration FIRST_IDS = Duration.ofSeconds(2);
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
 
@@ -47,18 +45,12 @@ final class Registration {
         }
     }
 
-    // In a large cluster, the last node of an earlier version is no voter while it restarts. The
-    // other nodes would derive other ids without it, and it could not return in that version.
+    // The other nodes would derive other ids without a node of an earlier version that restarts,
+    // and it could not return in that version.
     private boolean mayWrite(CatalogueState all) {
         return BrokerIds.areStored(all.getRegistry())
                 || (node.registry().isWritable()
-                        && Stream.concat(
-                                        NodeEntries.holders(all).stream(),
-                                        reports.zones().keySet().stream())
-                                .filter(name -> reports.node(name).isEmpty())
-                                .allMatch(name ->
-                                        reports.format(name).orElse(0) >= ClusterFormat.REGISTRY
-                                                || reports.isSilentFor(name, RESTART)));
+                        && node.absentNodesRead(ClusterFormat.REGISTRY, all));
     }
 
     private Registry wanted(Registry before) {

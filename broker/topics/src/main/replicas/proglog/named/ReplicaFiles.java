@@ -152,10 +152,25 @@ record ReplicaFiles(Path directory) {
 
     /// Renames the directory so that only an operator deletes it, and returns the new name.
     Path setAsideForGood() throws IOException {
+        return keepForGood(directory);
+    }
+
+    /// The same for [#aside].
+    Path keepAsideForGood() throws IOException {
+        return keepForGood(aside());
+    }
+
+    /// Replaces the directory, which has no log, by [#aside].
+    void takeBack() throws IOException {
+        delete();
+        DurableFiles.rename(aside(), directory);
+    }
+
+    private Path keepForGood(Path source) throws IOException {
         for (int number = 1; ; number++) {
             Path target = directory.resolveSibling(directory.getFileName() + ".conflict-" + number);
             if (!Files.exists(target)) {
-                DurableFiles.rename(directory, target);
+                DurableFiles.rename(source, target);
                 return target;
             }
         }

@@ -34,6 +34,7 @@ final class ReplicaLifecycle {
     private volatile State state = new Closed(); // written under this
     private boolean wasOpen; // by the thread of the step
     private volatile boolean hasBegun; // to open the replica; by the thread of the step
+    private volatile boolean wasShared; // its id, by any partitions; only ever becomes true
     private volatile Optional<LogState> known = Optional.empty(); // by the reconciler's thread
     private volatile CompletableFuture<Void> lastStep =
             CompletableFuture.completedFuture(null); // the same
@@ -91,7 +92,8 @@ final class ReplicaLifecycle {
     /// @param leaderless how many of the node's partitions need a leader
     boolean look(Optional<LogState> seen, long leaderless) {
         known = seen.or(() -> known);
-        if (isBusy()) {
+        boolean isShared = isShared();
+        if (isBusy() || (isShared && !(state instanceof Open))) {
             return false;
         }
         // The last step may have used a later catalogue.
@@ -102,6 +104,7 @@ final class ReplicaLifecycle {
         boolean standsBack = partition.filter(this::standsBack).isPresent();
         if (state instanceof Open(Replica replica)
                 && !standsBack
+                && !isShared
                 && partition.filter(replica::matches).isPresent()) {
             replica.configure(partition.get());
             replica.controller().look(partition.get(), leaderless);
@@ -137,6 +140,14 @@ final class ReplicaLifecycle {
         return false;
     }
 
+    private boolean isShared() {
+        SharedIds shared = node.catalogue().sharedIds();
+        if (shared.wasEverShared(id)) {
+            wasShared = true;
+        }
+        return shared.isShared(id);
+    }
+
     private Urgency urgency() {
         return known.map(node::urgency)
                 .orElse(Urgency.NONE)
@@ -157,9 +168,10 @@ final class ReplicaLifecycle {
         return current().filter(partition -> Assignments.on(partition, node.name()).isPresent());
     }
 
-    // Only for files that it has found does the node not know the partition's name.
+    // The node knows the partition's name, unless it has only found files, or the id was shared.
     private Optional<LogState> current() {
-        return known.map(node.catalogue()::current)
+        return known.filter(_ -> !wasShared)
+                .map(node.catalogue()::current)
                 .orElseGet(() ->
                         node.catalogue().state().getLogsMap().values().stream()
                                 .filter(partition -> partition.getId() == id)
@@ -174,6 +186,14 @@ final class ReplicaLifecycle {
             become(new Closed());
         }
         Optional<LogState> partition = wanted();
+        if (isShared()) {
+            become(new Closed());
+            return;
+        }
+        if (wasShared) {
+            partition = wanted(); // it may have been the one that is deleted now
+            removal(partition).separate();
+        }
         if (partition.isEmpty()) {
             removal(current()).discard();
             become(new Deleted());
@@ -320,7 +340,11 @@ final class ReplicaLifecycle {
         return open().map(replica -> replica.report(isDetailed))
                 .orElseGet(() ->
                         CopyReport.newBuilder()
-                                .setProblem(problem())
+                                .setProblem(
+                                        node.catalogue()
+                                                .sharedIds()
+                                                .problem(id)
+                                                .orElseGet(this::problem))
                                 .setUrgency(node.agenda().urgency(id).reported())
                                 .build());
     }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
+import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 
 /// Deletes the `files` of a closed replica, or sets them aside where they may still be needed.
@@ -33,6 +34,36 @@ record ReplicaRemoval(
         } else {
             files.delete();
         }
+    }
+
+    /// Sorts the files under an id that several partitions have had. Only those with the ticket of
+    /// `partition` stay, and none is deleted. An earlier version has set the files of one partition
+    /// aside when it opened the other, so they return from there.
+    void separate() throws IOException {
+        Optional<CopyState> own = partition.flatMap(one -> Assignments.on(one, node.name()));
+        if (own.filter(replica -> replica.getPhase() == CopyState.Phase.PHASE_SEED).isPresent()) {
+            return; // a restore or a recovery has chosen these files, and has dropped the tickets
+        }
+        Optional<Long> ticket = own.map(CopyState::getTicket);
+        ReplicaFiles aside = new ReplicaFiles(files.aside());
+        boolean areForeign = files.ticket().isPresent() && !files.ticket().equals(ticket);
+        if (files.hasLog() && (areForeign || own.isEmpty() || files.ticket().isEmpty())) {
+            logKept(files.setAsideForGood());
+        }
+        if (aside.hasLog() && areForeign && own.isPresent() && aside.ticket().equals(ticket)) {
+            files.takeBack();
+        } else if (aside.hasLog()) {
+            logKept(files.keepAsideForGood());
+        }
+    }
+
+    private static void logKept(Path kept) {
+        logger.error(
+                "files under an id that two partitions have had were set aside in {}: read them"
+                        + " with `proglog log dump --records {}`, append again what is missing,"
+                        + " and then delete the directory",
+                kept,
+                kept.resolve("log"));
     }
 
     /// Sets corrupt files aside. A leader without this replica has every acknowledged record. Until

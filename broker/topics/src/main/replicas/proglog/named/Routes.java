@@ -86,8 +86,12 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
     /// The partition that `call` is for. Only a current catalogue can say that there is none.
     LogState partition(Calls call, Deadline deadline) {
         call.requireName();
-        return call.find(node.catalogue().state().getLogsMap())
-                .orElseGet(() -> call.require(node.editor().current(deadline).getLogsMap()));
+        LogState partition =
+                call.find(node.catalogue().state().getLogsMap())
+                        .orElseGet(
+                                () -> call.require(node.editor().current(deadline).getLogsMap()));
+        node.catalogue().sharedIds().requireServed(partition);
+        return partition;
     }
 
     /// The replica on this node, if it has caught up and stays.

@@ -87,6 +87,11 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
         refresh.run();
         requireAllUpgraded();
         NodeStatuses reports = routes.node().reports();
+        if (routes.node().catalogue().state().getFormat() < ClusterFormat.ALLOCATED_IDS
+                && reports.formatsOfAll().keySet().stream()
+                        .anyMatch(name -> reports.format(name).isEmpty())) {
+            var _ = reports.askAll(); // the catalogue allocates ids only once all formats are known
+        }
         if (reports.nodes().size() > Assignments.REPLICATION_FACTOR) { // placement has a choice
             var _ = deadline.atMost(PROPAGATION).poll(POLL_PERIOD, reports::knowsAll);
         }

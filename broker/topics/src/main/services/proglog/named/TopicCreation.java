@@ -5,7 +5,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import proglog.named.v1.CatalogueState;
+import java.util.function.LongSupplier;
 import proglog.named.v1.LogState;
 
 /// A request to add the partitions `from` up to `to` to a topic that has `from`. Immutable.
@@ -28,6 +28,7 @@ record TopicCreation(
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
+    /// If it equalled the id that has created the topic, the request would pass for a retry.
     static long newRequestId() {
         return RANDOM.nextLong(1, Long.MAX_VALUE);
     }
@@ -41,16 +42,13 @@ record TopicCreation(
                 && partitions.stream().allMatch(LogState::getIsImplicit);
     }
 
-    /// The upper half of the ids of new partitions in `all`. The first creation chooses it.
-    static long origin(CatalogueState all) {
-        return all.getPlacement() == 0 ? RANDOM.nextInt(1, Integer.MAX_VALUE) : all.getOrigin();
-    }
-
     /// Makes the creation in the draft of `after`, and returns all partitions of the topic.
     ///
     /// @param checked its [#settings]
     /// @param adopts whether it [#mayAdopt] the topic, and the topic is empty
-    List<LogState> applyTo(Placement after, TopicSettings checked, boolean adopts, long origin) {
+    /// @param ids its [ProposedIds]
+    List<LogState> applyTo(
+            Placement after, TopicSettings checked, boolean adopts, LongSupplier ids) {
         List<LogState> there = after.draft().partitions(topic);
         if (there.size() >= to && there.get(from).getRequestId() == requestId) {
             return there;
@@ -79,7 +77,8 @@ record TopicCreation(
                                     : kept.build());
         }
         for (int added = 0, wanted = to - there.size(); added < wanted; added++) {
-            LogState partition = model.copyTo(newPartition(there.size() + added, origin)).build();
+            LogState partition =
+                    model.copyTo(newPartition(there.size() + added, ids.getAsLong())).build();
             Optional<ExplicitAssignment> chosen = assignment(partition);
             LogState founded =
                     chosen.isPresent()
@@ -112,10 +111,10 @@ record TopicCreation(
         }
     }
 
-    private LogState.Builder newPartition(int partition, long origin) {
+    private LogState.Builder newPartition(int partition, long id) {
         return LogState.newBuilder()
                 .setName(PartitionNames.of(topic, partition))
-                .setId(origin << Integer.SIZE | Integer.toUnsignedLong(RANDOM.nextInt()))
+                .setId(id)
                 .setRequestId(requestId)
                 .setCreatedMillis(System.currentTimeMillis())
                 .setIsImplicit(isImplicit);

@@ -1,9 +1,11 @@
 package proglog.named;
 
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -16,26 +18,33 @@ import proglog.named.v1.LogState;
 final class TopicDraft implements Edit.Target {
 
     private static final Duration ELECTION = Duration.ofSeconds(5);
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final TopicChanges changes;
     private final CatalogueState base;
     private final Placement placement;
     private final Draft draft;
-    private final long origin;
+    private final boolean allocates;
+    private final LongSupplier ids;
     private final Deadline elections;
     private @Nullable Descriptions reports;
+    private boolean needsFormat; // that of allocated ids
 
     TopicDraft(TopicChanges changes, CatalogueState base, Deadline deadline) {
         this.changes = changes;
         this.base = base;
         this.placement = changes.routes().node().placement(base);
         this.draft = placement.draft();
-        this.origin = TopicCreation.origin(base);
+        this.allocates = changes.routes().node().mayBegin(ClusterFormat.ALLOCATED_IDS, base);
+        this.ids =
+                allocates ? ProposedIds.forAllocation(RANDOM) : ProposedIds.unusedIn(base, RANDOM);
         this.elections = deadline.atMost(ELECTION);
     }
 
     CatalogueState all() {
-        return draft.all();
+        return needsFormat && base.getFormat() < ClusterFormat.ALLOCATED_IDS
+                ? draft.all().toBuilder().setFormat(ClusterFormat.ALLOCATED_IDS).build()
+                : draft.all();
     }
 
     @Override
@@ -59,7 +68,9 @@ final class TopicDraft implements Edit.Target {
         if (adopts || there.isEmpty()) {
             changes.requireFormat(settings.format(), base, there);
         }
-        return creation.applyTo(placement, settings, adopts, origin);
+        List<LogState> after = creation.applyTo(placement, settings, adopts, ids);
+        needsFormat |= allocates && after.size() > there.size();
+        return after;
     }
 
     // Only a leader knows of every acknowledged record.
@@ -104,8 +115,23 @@ final class TopicDraft implements Edit.Target {
 
     /// Returns `first`.
     LogState delete(LogState first) {
-        partitions(first).forEach(draft::remove);
+        List<LogState> partitions = partitions(first);
+        partitions.forEach(this::requireFormatIfShared);
+        partitions.forEach(draft::remove);
         return first;
+    }
+
+    private void requireFormatIfShared(LogState partition) {
+        if (changes.routes().node().catalogue().sharedIds().isShared(partition.getId())) {
+            if (!allocates) {
+                throw Rejection.failedPrecondition(
+                        ("'%s' has the same id as another partition, whose files a node of an"
+                                        + " earlier version would delete, too: upgrade all nodes,"
+                                        + " and start them first")
+                                .formatted(partition.getName()));
+            }
+            needsFormat = true;
+        }
     }
 
     private LogState current(LogState partition) {

@@ -135,7 +135,7 @@ final class ExplicitAssignmentTest {
 
         List<LogState> after =
                 new TopicCreation("t", 0, 2, 7, Map.of(), false, List.of(on("dab"), on("fed")))
-                        .applyTo(placement(all.build()), DEFAULTS, true, 1);
+                        .applyTo(placement(all.build()), DEFAULTS, true, () -> 1);
 
         assertThat(after).map(ExplicitAssignmentTest::nodes).containsExactly("dabC", "fed");
     }
@@ -149,7 +149,7 @@ final class ExplicitAssignmentTest {
 
         List<LogState> after =
                 new TopicCreation(name, 1, 2, 7, Map.of(), false, List.of(on("fed")))
-                        .applyTo(placement(all.build()), DEFAULTS, false, 1);
+                        .applyTo(placement(all.build()), DEFAULTS, false, () -> 1);
 
         assertThat(after).map(ExplicitAssignmentTest::nodes).containsExactly("cab", "fed");
     }

@@ -45,7 +45,7 @@ final class ManyPartitionsTest {
                                 placement,
                                 new TopicSettings(LogState.getDefaultInstance()),
                                 false,
-                                1);
+                                () -> 1);
         return placement.all();
     }
 
