@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -66,6 +67,21 @@ public final class AtomixMembership implements Membership {
     /// Joins the cluster with a custom resolver for host names.
     public static AtomixMembership join(MembershipConfig config, MutualTls tls, Resolver resolver)
             throws IOException {
+        return join(config, tls, resolver, Optional.empty());
+    }
+
+    /// Joins the one that `choice` names among the clusters with the id in `config`.
+    public static AtomixMembership joinChosen(
+            MembershipConfig config, MutualTls tls, ClusterChoice choice) throws IOException {
+        return join(config, tls, Resolver.system(), Optional.of(choice));
+    }
+
+    private static AtomixMembership join(
+            MembershipConfig config,
+            MutualTls tls,
+            Resolver resolver,
+            Optional<ClusterChoice> choice)
+            throws IOException {
         ServerSocketChannel listener = Transport.listen(HostPort.parse(config.bindAddress()));
         HostPort address = advertisedAddress(config, listener);
         Member self = new Member(config.nodeName(), address.toString(), config.tags());
@@ -74,8 +90,8 @@ public final class AtomixMembership implements Membership {
         Hello hello =
                 new Hello(config.clusterId(), self.name(), self.address(), startId.toString());
         ObservableView view = new ObservableView();
-        Transport transport =
-                Transport.start(listener, tls, new HandshakeCheck(hello, view::current));
+        Greetings greetings = new Greetings(new HandshakeCheck(hello, view::current), choice);
+        Transport transport = Transport.start(listener, tls, greetings);
         SwimMessages messages = new SwimMessages(address, transport);
         Periods periods = config.periods();
         PeerExchange peerExchange = PeerExchange.start(transport, view::current);

@@ -34,25 +34,22 @@ final class ConnectionPool {
     private final Map<String, Hello> met = new ConcurrentHashMap<>(); // by address
     private final EventLoopGroup loops;
     private final MutualTls tls;
-    private final HandshakeCheck admission;
+    private final Greetings greetings;
     private final ConnectionLog connectionLog;
     private volatile boolean closed; // close writes it
 
     ConnectionPool(
-            EventLoopGroup loops,
-            MutualTls tls,
-            HandshakeCheck admission,
-            ConnectionLog connectionLog) {
+            EventLoopGroup loops, MutualTls tls, Greetings greetings, ConnectionLog connectionLog) {
         this.loops = loops;
         this.tls = tls;
-        this.admission = admission;
+        this.greetings = greetings;
         this.connectionLog = connectionLog;
     }
 
     /// The connection to `address`. Opens one if there is none.
     OutboundConnection to(String address) {
         OutboundConnection connection =
-                byAddress.computeIfAbsent(address, _ -> new OutboundConnection(admission));
+                byAddress.computeIfAbsent(address, _ -> new OutboundConnection(greetings));
         if (connection.begin()) {
             watch(address, connection);
             if (closed) {
@@ -86,7 +83,7 @@ final class ConnectionPool {
                         ? new IOException("no response in time", failure)
                         : new IOException(Reason.of(failure), failure);
         connection.close(reason);
-        if (!closed && !admission.hasLeft(address)) {
+        if (!closed && !greetings.configured().hasLeft(address)) {
             connectionLog.unreachable(address, String.valueOf(reason.getMessage()));
         }
     }

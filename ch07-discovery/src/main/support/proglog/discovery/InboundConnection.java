@@ -23,15 +23,15 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private static final int MAX_IN_PROGRESS = 64;
     private static final int HELLO_SECONDS = 5;
 
-    private final HandshakeCheck admission;
+    private final Greetings greetings;
     private final RequestHandlers handlers;
     private final ConnectionLog connectionLog;
-    private @Nullable Hello caller; // the event loop writes both
+    private @Nullable Hello caller; // the event loop writes all three
+    private @Nullable Runnable rejection; // of a caller that may yet adopt this node's cluster
     private int inProgress;
 
-    InboundConnection(
-            HandshakeCheck admission, RequestHandlers handlers, ConnectionLog connectionLog) {
-        this.admission = admission;
+    InboundConnection(Greetings greetings, RequestHandlers handlers, ConnectionLog connectionLog) {
+        this.greetings = greetings;
         this.handlers = handlers;
         this.connectionLog = connectionLog;
     }
@@ -59,6 +59,10 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             greet(context, frame);
             return;
         }
+        if (!greetings.isOfOwnCluster(known)) {
+            var _ = context.close();
+            return;
+        }
         switch (frame) {
             case PeerFrame.Request request -> {
                 var _ =
@@ -79,24 +83,38 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         if (!(frame instanceof Hello hello)) {
             throw new CorruptedFrameException("the first frame must be a hello");
         }
-        switch (admission.judge(hello)) {
+        switch (greetings.judge(hello)) {
             case Verdict.Welcome _ -> {
                 caller = hello;
+                rejection = null;
                 connectionLog.accepted(hello);
-                var _ = context.writeAndFlush(admission.self());
+                var _ = context.writeAndFlush(greetings.self());
             }
             case Verdict.Itself _ -> {
                 var _ =
-                        context.writeAndFlush(admission.self())
+                        context.writeAndFlush(greetings.self())
                                 .addListener(ChannelFutureListener.CLOSE);
             }
+            case Verdict.Refused refused when rejection == null && greetings.meet(hello) -> {
+                rejection = () -> connectionLog.refused(hello, refused.reason());
+                var _ = context.writeAndFlush(greetings.self());
+            }
             case Verdict.Refused refused -> {
+                rejection = null;
                 connectionLog.refused(hello, refused.reason());
                 var _ =
                         context.writeAndFlush(new PeerFrame.Refused(refused.reason()))
                                 .addListener(ChannelFutureListener.CLOSE);
             }
         }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (rejection != null) {
+            rejection.run();
+        }
+        context.fireChannelInactive();
     }
 
     private CompletableFuture<Bytes> answer(

@@ -28,7 +28,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private static final int MAX_UNANSWERED = 256;
     private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final HandshakeCheck admission;
+    private final Greetings greetings;
     private final CompletableFuture<Channel> ready = new CompletableFuture<>();
     private final Map<Long, CompletableFuture<Bytes>> unanswered = new ConcurrentHashMap<>();
     private final AtomicLong ids = new AtomicLong();
@@ -36,9 +36,10 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private final AtomicBoolean begun = new AtomicBoolean();
     private volatile @Nullable Hello other; // the event loop writes it, and heardNanos
     private volatile long heardNanos = System.nanoTime();
+    private String sentClusterId = ""; // by the event loop
 
-    OutboundConnection(HandshakeCheck admission) {
-        this.admission = admission;
+    OutboundConnection(Greetings greetings) {
+        this.greetings = greetings;
     }
 
     /// True for the first caller, which opens the connection.
@@ -103,6 +104,11 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                 ready.whenComplete((channel, failure) -> {
                     if (failure != null) {
                         outcome.completeExceptionally(failure);
+                    } else if (!other().map(greetings::isOfOwnCluster).orElse(false)) {
+                        IOException reason =
+                                new IOException("this node has joined another cluster");
+                        close(reason);
+                        outcome.completeExceptionally(reason);
                     } else if (!channel.isWritable()) {
                         outcome.completeExceptionally(new IOException("the send queue is full"));
                     } else {
@@ -134,9 +140,15 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
-            var _ = context.writeAndFlush(admission.self());
+            greet(context);
         }
         context.fireUserEventTriggered(event);
+    }
+
+    private void greet(ChannelHandlerContext context) {
+        Hello self = greetings.self();
+        sentClusterId = self.clusterId();
+        var _ = context.writeAndFlush(self);
     }
 
     @Override
@@ -166,7 +178,9 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     private void greeted(ChannelHandlerContext context, Hello other) {
         this.other = other;
-        switch (admission.judge(other)) {
+        switch (greetings.judge(other)) {
+            // This node has adopted the other's cluster, which waits to hear that.
+            case Verdict.Welcome _ when !sentClusterId.equals(other.clusterId()) -> greet(context);
             case Verdict.Welcome _ -> ready.complete(context.channel());
             case Verdict.Itself _ -> close(new ItselfException());
             case Verdict.Refused refused ->

@@ -62,7 +62,7 @@ final class Transport implements AutoCloseable {
     }
 
     /// Starts to accept connections at `listener`.
-    static Transport start(ServerSocketChannel listener, MutualTls tls, HandshakeCheck admission) {
+    static Transport start(ServerSocketChannel listener, MutualTls tls, Greetings greetings) {
         EventLoopGroup loops =
                 new MultiThreadIoEventLoopGroup(
                         1, new DefaultThreadFactory("gossip-io"), NioIoHandler.newFactory());
@@ -85,7 +85,7 @@ final class Transport implements AutoCloseable {
                                                 .addLast(
                                                         new ReadTimeoutHandler(IDLE_SECONDS),
                                                         new InboundConnection(
-                                                                admission,
+                                                                greetings,
                                                                 handlers,
                                                                 connectionLog));
                                     }
@@ -96,7 +96,7 @@ final class Transport implements AutoCloseable {
                 loops,
                 registered.channel(),
                 handlers,
-                new ConnectionPool(loops, tls, admission, connectionLog));
+                new ConnectionPool(loops, tls, greetings, connectionLog));
     }
 
     /// The connections to other nodes.

@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 import proglog.Deadline;
 import proglog.consensus.rejoin.Rejoin;
 import proglog.discovery.AtomixMembership;
+import proglog.discovery.ClusterChoice;
 import proglog.discovery.Membership;
 import proglog.security.MutualTls;
 
@@ -100,7 +101,11 @@ final class Repair {
     // The node does not listen for Raft meanwhile, so no leader gives it a vote again.
     private boolean isAdmitted() throws IOException {
         try (PeerNetwork network = PeerNetwork.open(peers, config.clusterId())) {
-            AtomixMembership members = AtomixMembership.join(config.membership(), peers);
+            ClusterChoice cluster =
+                    Rejoin.fence(config.self(), files.directory(), network)
+                            .identify(config.membership().clusterId(), true);
+            AtomixMembership members =
+                    AtomixMembership.joinChosen(config.membership(), peers, cluster);
             try {
                 return awaitAdmission(members, network);
             } finally {

@@ -18,6 +18,7 @@ import proglog.consensus.jraft.JRaftConsensus;
 import proglog.consensus.node.LeadershipTransfer;
 import proglog.consensus.rejoin.Rejoin;
 import proglog.discovery.AtomixMembership;
+import proglog.discovery.ClusterChoice;
 import proglog.discovery.Membership;
 import proglog.discovery.MembershipConfig;
 import proglog.grpc.Parts;
@@ -101,8 +102,7 @@ public final class ReplicatedNode implements AutoCloseable {
             throws IOException {
         Parts parts = new Parts();
         try {
-            boolean mayBegin = config.mayBegin() && !repair.hasSetAside();
-            return join(config, mayBegin, peers, telemetry, services, around, parts);
+            return join(config, repair.hasSetAside(), peers, telemetry, services, around, parts);
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;
@@ -113,7 +113,7 @@ public final class ReplicatedNode implements AutoCloseable {
     // node can call it. Only a node that may bootstrap a cluster gossips first, to find one.
     private static ReplicatedNode join(
             NodeConfig config,
-            boolean mayBegin,
+            boolean hasSetAside,
             MutualTls peers,
             Telemetry telemetry,
             Function<ReplicatedLog, List<? extends BindableService>> services,
@@ -123,6 +123,8 @@ public final class ReplicatedNode implements AutoCloseable {
         PeerNetwork network =
                 parts.add(PeerNetwork.open(peers, config.clusterId()), PeerNetwork::close);
         Rejoin rejoin = Rejoin.fence(config.self(), config.consensus().directory(), network);
+        ClusterChoice cluster = rejoin.identify(config.membership().clusterId(), hasSetAside);
+        boolean mayBegin = config.mayBegin() && !hasSetAside;
         boolean looksFirst =
                 mayBegin && rejoin.isDiskEmpty() && !config.membership().join().isEmpty();
         Optional<AtomixMembership> early =
@@ -132,6 +134,7 @@ public final class ReplicatedNode implements AutoCloseable {
                                         config,
                                         config.membership().withTag(Rejoin.BOOTSTRAP_TAG, "true"),
                                         peers,
+                                        cluster,
                                         parts))
                         : Optional.empty();
         boolean bootstraps =
@@ -154,7 +157,9 @@ public final class ReplicatedNode implements AutoCloseable {
         network.serve(rejoin.service(log.consensus()));
         network.start(config.raftBind());
         AtomixMembership members =
-                early.isPresent() ? early.get() : gossip(config, config.membership(), peers, parts);
+                early.isPresent()
+                        ? early.get()
+                        : gossip(config, config.membership(), peers, cluster, parts);
         parts.add(Voters.start(members, log.consensus(), rejoin::takesPart), Voters::close);
         parts.add(rejoin, Rejoin::close).start(members);
         return new ReplicatedNode(log, network, members, config.leavesOnStop(), parts);
@@ -200,10 +205,14 @@ public final class ReplicatedNode implements AutoCloseable {
     }
 
     private static AtomixMembership gossip(
-            NodeConfig config, MembershipConfig membership, MutualTls peers, Parts parts)
+            NodeConfig config,
+            MembershipConfig membership,
+            MutualTls peers,
+            ClusterChoice cluster,
+            Parts parts)
             throws IOException {
         return parts.add(
-                AtomixMembership.join(membership, peers),
+                AtomixMembership.joinChosen(membership, peers, cluster),
                 config.leavesOnStop()
                         ? AtomixMembership::close
                         : AtomixMembership::stopWithoutLeaving);

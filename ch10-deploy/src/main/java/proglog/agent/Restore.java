@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import proglog.Bytes;
+import proglog.consensus.ClusterIdentity;
 import proglog.consensus.EngineKind;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.NodeFiles.Held;
@@ -36,6 +37,7 @@ public record Restore(AgentConfig config) {
         String contents = BackupCheck.unpack(backup, incoming);
         List<Bytes> commands = new ArrayList<>(NamedBackups.restore(incoming, namedLogs()));
         commands.add(PositionCommand.newLogId());
+        ClusterIdentity.draw("restored").write(config.data());
         var _ = files.finishRestore(config.node().consensus(), config.node().clusterId(), commands);
         return "restored %s into %s, node '%s' of cluster '%s'"
                 .formatted(
@@ -55,6 +57,14 @@ public record Restore(AgentConfig config) {
         Held held = files.recover(config.node().consensus(), next, namedLogs().afterRecovery());
         return "node '%s' is the only voter of cluster '%s' (formerly '%s'), with the records %s"
                 .formatted(config.node().self().name(), next, former, held.offsets());
+    }
+
+    /// A line that names the identity which a restore or a recovery has given the new cluster.
+    public String identity() throws IOException {
+        return "the new cluster is %s, and rejects the nodes of any other; only nodes with empty data directories can join it"
+                .formatted(
+                        ClusterIdentity.read(config.data())
+                                .qualify(new NodeFiles(config.data()).clusterId()));
     }
 
     /// Lines that name the users and rules which a restore or a recovery has put in force, and

@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import proglog.BackgroundThread;
+import proglog.consensus.ClusterIdentity;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.PeerNetwork;
+import proglog.discovery.ClusterChoice;
 import proglog.discovery.Member;
 import proglog.discovery.Membership;
 
@@ -40,14 +42,16 @@ public final class Rejoin implements AutoCloseable {
     private final ClusterNode self;
     private final PeerNetwork network;
     private final Fence fence;
+    private final NodeIdentity identity;
     private volatile Optional<Membership> membership = Optional.empty(); // set once, by start
     private Optional<BackgroundThread> client =
             Optional.empty(); // by the thread of start and close
 
-    private Rejoin(ClusterNode self, PeerNetwork network, Fence fence) {
+    private Rejoin(ClusterNode self, PeerNetwork network, Fence fence, NodeIdentity identity) {
         this.self = self;
         this.network = network;
         this.fence = fence;
+        this.identity = identity;
     }
 
     /// Fences the node `self`, which keeps everything in `directory`: its `network`, which is not
@@ -56,7 +60,17 @@ public final class Rejoin implements AutoCloseable {
         Fence fence = new Fence(directory);
         network.intercept(fence);
         network.admitLinksIf(fence::isLifted);
-        return new Rejoin(self, network, fence);
+        return new Rejoin(self, network, fence, new NodeIdentity(directory, network));
+    }
+
+    /// Gives the network the node's [ClusterIdentity], and returns the same for its gossip. With an
+    /// empty disk the node adopts that of the cluster which it joins.
+    ///
+    /// @param clusterId that of its gossip
+    /// @param wasMember whether it has files of a cluster, even if its disk counts as empty
+    public ClusterChoice identify(String clusterId, boolean wasMember) throws IOException {
+        identity.load(clusterId, !wasMember && fence.isDiskEmpty());
+        return identity;
     }
 
     /// Marks `directory` as an empty disk, durably, whatever files it has.
@@ -91,7 +105,8 @@ public final class Rejoin implements AutoCloseable {
                         expected,
                         PATIENCE);
         try {
-            return check.mayBootstrap();
+            // A node that has heard of a restored cluster must not begin a second one.
+            return check.mayBootstrap() && identity.settle(ClusterIdentity.NONE);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("stopped while it looked for its cluster");
@@ -104,6 +119,7 @@ public final class Rejoin implements AutoCloseable {
         if (fence.isDiskEmpty() && !bootstraps) {
             fence.mark();
         } else {
+            var _ = identity.settle(identity.current()); // nobody has been met, or it is settled
             fence.lift();
         }
     }
@@ -126,7 +142,7 @@ public final class Rejoin implements AutoCloseable {
     public void start(Membership members) {
         membership = Optional.of(members);
         if (!fence.isLifted()) {
-            client = Optional.of(RejoinClient.start(self, members, network, fence));
+            client = Optional.of(RejoinClient.start(self, members, network, fence, identity));
         }
     }
 

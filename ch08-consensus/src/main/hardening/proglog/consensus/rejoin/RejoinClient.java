@@ -6,6 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
 import proglog.Deadline;
+import proglog.consensus.ClusterIdentity;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerNetwork;
 import proglog.discovery.Membership;
@@ -23,19 +24,30 @@ final class RejoinClient {
     private final Membership members;
     private final PeerNetwork network;
     private final Fence fence;
+    private final NodeIdentity identity;
 
-    private RejoinClient(ClusterNode self, Membership members, PeerNetwork network, Fence fence) {
+    private RejoinClient(
+            ClusterNode self,
+            Membership members,
+            PeerNetwork network,
+            Fence fence,
+            NodeIdentity identity) {
         this.self = self;
         this.members = members;
         this.network = network;
         this.fence = fence;
+        this.identity = identity;
     }
 
     /// Starts the thread, which the caller closes.
     static BackgroundThread start(
-            ClusterNode self, Membership members, PeerNetwork network, Fence fence) {
+            ClusterNode self,
+            Membership members,
+            PeerNetwork network,
+            Fence fence,
+            NodeIdentity identity) {
         return BackgroundThread.start(
-                "rejoin", new RejoinClient(self, members, network, fence)::run);
+                "rejoin", new RejoinClient(self, members, network, fence, identity)::run);
     }
 
     private void run() throws InterruptedException {
@@ -47,7 +59,7 @@ final class RejoinClient {
     private void awaitAdmission() throws InterruptedException {
         Deadline quiet = Deadline.after(QUIET);
         boolean isLogged = false;
-        while (!RejoinCall.isAdmitted(self, members, network)) {
+        while (!isAdmitted()) {
             if (!isLogged && quiet.hasPassed()) {
                 isLogged = true;
                 logger.warn(
@@ -60,11 +72,18 @@ final class RejoinClient {
         }
     }
 
+    // The admission of one cluster says nothing about the vote that the node has had in another.
+    private boolean isAdmitted() {
+        ClusterIdentity asking = identity.current();
+        return RejoinCall.isAdmitted(self, members, network) && identity.settle(asking);
+    }
+
     // An operator can repair what keeps the marker from being deleted.
     private void liftFence() throws InterruptedException {
         boolean isLogged = false;
         while (!fence.isLifted()) {
             try {
+                identity.store();
                 fence.lift();
             } catch (IOException failure) {
                 if (!isLogged) {

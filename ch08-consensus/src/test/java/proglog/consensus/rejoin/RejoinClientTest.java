@@ -40,6 +40,10 @@ final class RejoinClientTest {
         fence = new Fence(folder.resolve("data"));
     }
 
+    private BackgroundThread start(ScriptedMembership members, PeerNetwork network) {
+        return RejoinClient.start(A, members, network, fence, new NodeIdentity(folder, network));
+    }
+
     // A file system that went read-only is another such case.
     @Test
     void logsOnceThatItsMarkerCannotBeDeletedAndTakesPartWhenItCan() throws IOException {
@@ -51,7 +55,7 @@ final class RejoinClientTest {
                 LoggedLines logged = LoggedLines.of(RejoinClient.class.getName())) {
             ScriptedMembership members = membersWith(leader);
 
-            try (BackgroundThread _ = RejoinClient.start(A, members, network, fence)) {
+            try (BackgroundThread _ = start(members, network)) {
                 Background.until(() -> !logged.lines().isEmpty());
                 assertThat(logged.lines())
                         .containsExactly(
@@ -80,7 +84,7 @@ final class RejoinClientTest {
         TestCertificates certificates = TestCertificates.make(folder);
         try (PeerNetwork leader = certificates.network("ours");
                 PeerNetwork network = certificates.network("ours");
-                BackgroundThread _ = RejoinClient.start(A, membersWith(leader), network, fence)) {
+                BackgroundThread _ = start(membersWith(leader), network)) {
             Background.until(() -> asked.get() >= 2);
             assertThat(fence.isLifted()).isFalse();
             assertThat(fence.isDiskEmpty()).isTrue();
@@ -99,7 +103,7 @@ final class RejoinClientTest {
         TestCertificates certificates = TestCertificates.make(folder);
         try (PeerNetwork leader = certificates.network("ours");
                 PeerNetwork network = certificates.network("ours")) {
-            BackgroundThread client = RejoinClient.start(A, membersWith(leader), network, fence);
+            BackgroundThread client = start(membersWith(leader), network);
             Background.until(() -> asked.get() >= 1);
 
             client.close();

@@ -65,6 +65,7 @@ public final class RecoverCommand extends SettingsCommand {
             throw new IOException("nothing was changed; confirm with --yes");
         }
         print(restore.recover());
+        printError(restore.identity());
         restore.access().forEach(this::printError);
         print(
                 "next: start this node with the new cluster-id; empty the data"

@@ -17,7 +17,8 @@ import proglog.grpc.Terminal;
             "Creates the first node of a new cluster from a backup, with the same records, offsets"
                 + " and times. Takes the same settings as `proglog serve`; the data directory must"
                 + " be empty. Then start the node with `proglog serve`, and let empty nodes join"
-                + " it."
+                + " it. Each restore makes a cluster of its own, which rejects the nodes of any"
+                + " other."
         },
         exitCodeList = {
             "1:the file is missing, corrupt or not a backup, the data directory"
@@ -60,6 +61,7 @@ public final class RestoreCommand extends SettingsCommand {
     void run(Configuration settings) throws IOException {
         Restore restore = new Restore(AgentConfig.of(settings));
         print(new BackupArgument(file).read(terminal, restore::from));
+        printError(restore.identity());
         restore.access().forEach(this::printError);
     }
 }

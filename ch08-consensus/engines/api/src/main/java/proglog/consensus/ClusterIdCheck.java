@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.security.LogText;
@@ -23,16 +24,17 @@ final class ClusterIdCheck implements ServerInterceptor {
     private static final Logger logger = LoggerFactory.getLogger(ClusterIdCheck.class);
     private static final int MAX_LOGGED = 1_000;
 
-    private final String clusterId;
+    private final Supplier<String> qualifiedId;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-    ClusterIdCheck(String clusterId) {
-        this.clusterId = clusterId;
+    ClusterIdCheck(Supplier<String> qualifiedId) {
+        this.qualifiedId = qualifiedId;
     }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        String clusterId = qualifiedId.get();
         String id = Objects.requireNonNullElse(headers.get(KEY), "");
         if (id.equals(clusterId)) {
             return next.startCall(call, headers);

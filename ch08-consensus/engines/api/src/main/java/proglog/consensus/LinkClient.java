@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +29,7 @@ final class LinkClient implements AutoCloseable {
 
     private final String address;
     private final MutualTls tls;
-    private final String clusterId;
+    private final Supplier<String> clusterId;
     private final UnaryOperator<Function<PeerLink, PeerLink.Receiver>> interceptor;
     private final AtomicBoolean isBusy = new AtomicBoolean(); // a link is open, or being opened
     // These four are written by the thread that has set `isBusy`.
@@ -41,7 +42,7 @@ final class LinkClient implements AutoCloseable {
     LinkClient(
             String address,
             MutualTls tls,
-            String clusterId,
+            Supplier<String> clusterId,
             UnaryOperator<Function<PeerLink, PeerLink.Receiver>> interceptor) {
         this.interceptor = interceptor;
         this.address = address;
@@ -106,10 +107,10 @@ final class LinkClient implements AutoCloseable {
 
     private void greet(TlsSocket secure) throws IOException {
         secure.handshake(PATIENCE);
-        secure.send(PeerLink.greeting(clusterId));
+        secure.send(PeerLink.greeting(clusterId.get()));
         ByteBuffer answer = ByteBuffer.allocate(PeerLink.GREETING_BYTES);
         secure.read(answer, PATIENCE);
-        if (!answer.flip().equals(PeerLink.greeting(clusterId))) {
+        if (!answer.flip().equals(PeerLink.greeting(clusterId.get()))) {
             throw new IOException("the peer sent an unexpected greeting");
         }
     }

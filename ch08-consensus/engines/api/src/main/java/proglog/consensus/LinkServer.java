@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,7 @@ final class LinkServer implements ServerInterceptor, AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(LinkServer.class);
 
-    private final String clusterId;
+    private final Supplier<String> clusterId;
     private final Function<PeerLink, PeerLink.Receiver> receivers;
     private final Groups groups;
     private final BooleanSupplier isOpen;
@@ -42,7 +43,7 @@ final class LinkServer implements ServerInterceptor, AutoCloseable {
 
     /// @param isOpen whether links are offered and accepted now
     LinkServer(
-            String clusterId,
+            Supplier<String> clusterId,
             Function<PeerLink, PeerLink.Receiver> receivers,
             Groups groups,
             BooleanSupplier isOpen) {
@@ -72,7 +73,7 @@ final class LinkServer implements ServerInterceptor, AutoCloseable {
     /// it.
     void accept(SocketChannel socket, SSLEngine tls, ByteBuffer greeting) throws IOException {
         if (!isOpen.getAsBoolean()
-                || !greeting.equals(PeerLink.greeting(clusterId))
+                || !greeting.equals(PeerLink.greeting(clusterId.get()))
                 || !room.tryAcquire()) {
             socket.close();
             return;
@@ -87,7 +88,7 @@ final class LinkServer implements ServerInterceptor, AutoCloseable {
             links.add(link);
             try {
                 if (!isClosed) {
-                    secure.send(PeerLink.greeting(clusterId));
+                    secure.send(PeerLink.greeting(clusterId.get()));
                     link.attach(Groups.NONE, receivers);
                     link.read(group -> prepare(link, group));
                 }

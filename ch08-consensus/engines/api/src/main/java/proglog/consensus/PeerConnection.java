@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.grpc.HostResolverProvider;
@@ -42,7 +43,7 @@ final class PeerConnection extends Channel {
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final String address;
-    private final String clusterId;
+    private final Supplier<String> clusterId;
     private final ManagedChannel channel;
     private final LinkClient links;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -56,7 +57,7 @@ final class PeerConnection extends Channel {
     private volatile boolean offersLinks; // as its last response said
 
     private PeerConnection(
-            String address, String clusterId, ManagedChannel channel, LinkClient links) {
+            String address, Supplier<String> clusterId, ManagedChannel channel, LinkClient links) {
         this.address = address;
         this.clusterId = clusterId;
         this.channel = channel;
@@ -66,7 +67,7 @@ final class PeerConnection extends Channel {
     static PeerConnection to(
             String address,
             MutualTls tls,
-            String clusterId,
+            Supplier<String> clusterId,
             List<ClientInterceptor> outgoing,
             LinkClient links) {
         ManagedChannel channel =
@@ -189,7 +190,7 @@ final class PeerConnection extends Channel {
 
             @Override
             public void start(Listener<A> listener, Metadata headers) {
-                headers.put(ClusterIdCheck.KEY, clusterId);
+                headers.put(ClusterIdCheck.KEY, clusterId.get());
                 super.start(new Watched<>(listener), headers);
             }
         };

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -20,8 +21,8 @@ import proglog.security.MutualTls;
 import proglog.v1.LogGrpc;
 
 /// The calls between the nodes of one cluster: gRPC over mutual TLS ([MutualTls#peerServer]), with
-/// the cluster's id in each call. A call with another id is rejected. Entries may use a [PeerLink]
-/// instead.
+/// the cluster's id and [ClusterIdentity] in each call. A call with others is rejected. Entries may
+/// use a [PeerLink] instead.
 ///
 /// Thread-safe, except [#serve], [#serveLinks], [#intercept], [#start] and [#close], which are for
 /// the thread that starts and stops the node. Channels work before the node itself listens.
@@ -48,6 +49,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     private final MutualTls tls;
     private final String clusterId;
+    private final AtomicReference<String> qualifiedId; // of the whole network, with its identity
     private final String group;
     private final PeerNetwork whole; // this, or that of which this is a group
     private final Groups groups;
@@ -61,8 +63,13 @@ public final class PeerNetwork implements AutoCloseable {
     private volatile BooleanSupplier admitsLinks = () -> true; // set before the start
     private volatile boolean isClosed; // set once, by close
 
-    private PeerNetwork(MutualTls tls, String clusterId, LogServer.Builder services) {
+    private PeerNetwork(
+            MutualTls tls,
+            String clusterId,
+            AtomicReference<String> qualifiedId,
+            LogServer.Builder services) {
         this.tls = tls;
+        this.qualifiedId = qualifiedId;
         this.clusterId = clusterId;
         this.group = Groups.NONE;
         this.whole = this;
@@ -73,6 +80,7 @@ public final class PeerNetwork implements AutoCloseable {
     private PeerNetwork(PeerNetwork whole, String group) {
         this.tls = whole.tls;
         this.clusterId = group;
+        this.qualifiedId = whole.qualifiedId;
         this.group = group;
         this.whole = whole;
         this.groups = whole.groups;
@@ -82,9 +90,11 @@ public final class PeerNetwork implements AutoCloseable {
     /// Opens the network of the cluster `clusterId`, which does not listen yet.
     public static PeerNetwork open(MutualTls tls, String clusterId) {
         requireId(clusterId);
+        AtomicReference<String> qualifiedId = new AtomicReference<>(clusterId);
         return new PeerNetwork(
                 tls,
                 clusterId,
+                qualifiedId,
                 LogServer.builder()
                         .credentials(tls.peerServer())
                         .limits(LIMITS)
@@ -94,7 +104,7 @@ public final class PeerNetwork implements AutoCloseable {
                         .limitMemoryOf(LogGrpc.SERVICE_NAME)
                         // This service only hands its messages to the engine's threads.
                         .handleDirectly("proglog.consensus.Raft")
-                        .intercept(new ClusterIdCheck(clusterId)));
+                        .intercept(new ClusterIdCheck(qualifiedId::get)));
     }
 
     private static void requireId(String id) {
@@ -122,6 +132,12 @@ public final class PeerNetwork implements AutoCloseable {
         return clusterId;
     }
 
+    /// Exchanges calls only with the nodes of `identity` from now on. Streams and links that are
+    /// open stay open, so call this before the node takes part in a Raft group.
+    public void identify(ClusterIdentity identity) {
+        qualifiedId.set(identity.qualify(whole.clusterId));
+    }
+
     /// Offers `service` to other nodes. Call this before [#start].
     public void serve(BindableService service) {
         if (isGroup()) {
@@ -140,7 +156,7 @@ public final class PeerNetwork implements AutoCloseable {
         }
         LinkServer served =
                 new LinkServer(
-                        clusterId,
+                        qualifiedId::get,
                         intercepted(receivers),
                         groups,
                         () -> admitsLinks.getAsBoolean());
@@ -200,9 +216,10 @@ public final class PeerNetwork implements AutoCloseable {
                                 PeerConnection.to(
                                         to,
                                         tls,
-                                        clusterId,
+                                        qualifiedId::get,
                                         outgoing,
-                                        new LinkClient(to, tls, clusterId, this::intercepted)));
+                                        new LinkClient(
+                                                to, tls, qualifiedId::get, this::intercepted)));
         if (isClosed) {
             connection.close();
         }

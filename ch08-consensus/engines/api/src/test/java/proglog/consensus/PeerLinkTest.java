@@ -198,7 +198,7 @@ final class PeerLinkTest {
                         new LinkClient(
                                 "127.0.0.1:" + there.address().getPort(),
                                 closed(ours.peer()),
-                                "ours",
+                                () -> "ours",
                                 receivers -> {
                                     if (connected.complete(null)) { // on the link's thread
                                         askedAgain.join();
@@ -227,7 +227,7 @@ final class PeerLinkTest {
                         new LinkClient(
                                 "127.0.0.1:" + there.address().getPort(),
                                 closed(ours.peer()),
-                                "ours",
+                                () -> "ours",
                                 _ -> {
                                     throw new IllegalStateException("a bug");
                                 }));

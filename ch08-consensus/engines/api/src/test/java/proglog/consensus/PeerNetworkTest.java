@@ -1,6 +1,7 @@
 package proglog.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Channel;
@@ -115,6 +116,23 @@ final class PeerNetworkTest {
             }
 
             assertThat(logged.lines()).containsExactly("WARN rejected 127.0.0.1: " + reason);
+        }
+    }
+
+    @Test
+    void rejectsAnotherIdentityUntilTheCallerAdoptsIt() throws IOException {
+        TestCertificates certificates = TestCertificates.make(folder);
+        ClusterIdentity restored = ClusterIdentity.draw("restored");
+        try (PeerNetwork a = certificates.network("ours");
+                PeerNetwork b = certificates.network("ours")) {
+            a.identify(restored);
+            listen(a, 0);
+
+            assertThatThrownBy(() -> ask(b.channel(address(a))))
+                    .hasMessageEndingWith("for cluster 'ours', this is 'ours/%s'", restored.text());
+
+            b.identify(restored);
+            assertThatCode(() -> ask(b.channel(address(a)))).doesNotThrowAnyException();
         }
     }
 

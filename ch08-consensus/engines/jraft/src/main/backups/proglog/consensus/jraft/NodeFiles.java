@@ -14,6 +14,7 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.OffsetRange;
+import proglog.consensus.ClusterIdentity;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Measure;
@@ -178,7 +179,8 @@ public record NodeFiles(Path directory) {
 
     /// Makes a node whose cluster has lost its majority permanently the only voter of a new
     /// cluster. The new cluster has this node's records; all others are lost. It needs another id,
-    /// so that it rejects the remaining nodes of the former cluster.
+    /// so that it rejects the remaining nodes of the former cluster, and it gets a new
+    /// [ClusterIdentity], so that it also rejects another recovery of that cluster.
     public Held recover(ConsensusConfig config, String clusterId) throws IOException {
         return recover(config, clusterId, List.of());
     }
@@ -186,16 +188,22 @@ public record NodeFiles(Path directory) {
     /// The same; the new cluster begins by applying `commands`, which hold no records.
     public Held recover(ConsensusConfig config, String clusterId, List<Bytes> commands)
             throws IOException {
-        return recover(config, clusterId, commands, 0);
+        return recover(config, clusterId, commands, 0, ClusterIdentity.draw("recovered"));
     }
 
-    /// The same without commands; the new cluster begins in `term` or a later one.
+    /// The same without commands and identity, for a Raft group within a cluster. The new group
+    /// begins in `term` or a later one.
     public Held recoverInTerm(ConsensusConfig config, String clusterId, long term)
             throws IOException {
-        return recover(config, clusterId, List.of(), term);
+        return recover(config, clusterId, List.of(), term, ClusterIdentity.NONE);
     }
 
-    private Held recover(ConsensusConfig config, String clusterId, List<Bytes> commands, long term)
+    private Held recover(
+            ConsensusConfig config,
+            String clusterId,
+            List<Bytes> commands,
+            long term,
+            ClusterIdentity identity)
             throws IOException {
         DirectoryOwner note = DirectoryOwner.read(directory);
         if (!note.nodeName().equals(config.self().name())) {
@@ -218,6 +226,7 @@ public record NodeFiles(Path directory) {
                     && !votes.setTermAndVotedFor(term - 1, JRaftOptions.peer(config.self()))) {
                 throw new IOException("the term cannot be stored in " + directory);
             }
+            identity.write(directory); // first, so that no crash leaves it in the former cluster
             // From now on these entries are the ones that count.
             Files.deleteIfExists(directory.resolve(DirectoryOwner.CONFLICT_NOTE));
             Held held = becomeOnlyVoter(log, config.self());
