@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -18,8 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.BackgroundFailures;
 import proglog.BackgroundThread;
+import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.consensus.PeerNetwork;
+import proglog.named.v1.Change;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 import proglog.named.v1.ReportRequest;
@@ -147,6 +150,48 @@ final class ReconcilerTest {
         lookUntil(() -> Files.notExists(moved) && Files.notExists(deleted));
         reconciler.close();
         assertThat(foreign).exists();
+    }
+
+    @Test
+    void closesAReplicaWhoseIdAnotherPartitionGetsAndOpensItAgainAfterItsDeletion()
+            throws IOException {
+        LogState first = node.create(1, "a");
+        Replica replica = open(first);
+        Optional<Long> ticket = ReplicaFiles.of(directory, 1).ticket();
+        LogState twin = first.toBuilder().setName("twin").setRevision(0).build();
+        node.commit(Catalogue.command(Change.newBuilder().addPut(twin).build()));
+
+        assertThat(reconciler.open(first)).isEmpty();
+        lookUntil(() -> report().getCopiesOrThrow(replica.group()).getProblem().contains("its id"));
+        assertThat(reconciler.replicas()).isEmpty();
+        var deletion =
+                new TopicDraft(
+                        new TopicChanges(new Routes(node.context, reconciler)),
+                        node.catalogue.state(),
+                        Deadline.never());
+        assertThatThrownBy(() -> deletion.delete(twin)).hasMessageContaining("upgrade all nodes");
+
+        node.delete(twin);
+
+        assertThat(open(first)).isNotSameAs(replica);
+        assertThat(ReplicaFiles.of(directory, 1).ticket()).isEqualTo(ticket);
+    }
+
+    @Test
+    void keepsTheFilesOfASharedIdThatWasDeletedWhileItWasDown() throws IOException {
+        LogState first = node.create(1, "a");
+        var _ = open(first);
+        reconciler.close();
+        LogState twin = first.toBuilder().setName("twin").setRevision(0).build();
+        node.commit(Catalogue.command(Change.newBuilder().addPut(twin).build()));
+        Change.Builder both = Change.newBuilder().setFormat(ClusterFormat.ALLOCATED_IDS);
+        both.addDelete(node.current(first)).addDelete(node.current(twin));
+        node.commit(Catalogue.command(both.build()));
+
+        reconciler = new Reconciler(node.context, Reassignments.REPLACE_AFTER);
+
+        lookUntil(() -> Files.notExists(files(1)));
+        assertThat(Path.of(files(1) + ".conflict-1", "log")).isNotEmptyDirectory();
     }
 
     @Test
