@@ -60,6 +60,7 @@ final class LogLoader {
 
     private void openAll(List<SegmentFiles> files, List<Segment> opened) throws IOException {
         if (files.isEmpty()) {
+            // A segment of another log with the same 64 bits would pass for one of this log.
             StoreHeader header =
                     new StoreHeader(config.firstOffset(), new SecureRandom().nextLong(), 0);
             SegmentFiles first = new SegmentFiles(directory, config.firstOffset());

@@ -133,6 +133,7 @@ public final class SealedStore implements Closeable {
         // One sync of a large file would stall the appends of all logs on the same disk.
         private static final long SYNC_BYTES = 4 << 20;
 
+        // Stale frames of another store with the same 64 bits would pass this one's checksums.
         private final StoreHeader header = new StoreHeader(0, new SecureRandom().nextLong(), 0);
         private final Checksum checksum = new Checksum(header.logId());
         private final DataFile file;

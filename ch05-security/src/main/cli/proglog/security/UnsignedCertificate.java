@@ -132,6 +132,7 @@ final class UnsignedCertificate {
                 key);
     }
 
+    // Browsers reject a certificate whose serial number they know from another one of its CA.
     private static BigInteger newSerialNumber() {
         return new BigInteger(SERIAL_BITS, RANDOM).setBit(0);
     }

@@ -76,11 +76,11 @@ final class Swim {
     // Atomix treats a member with a new version as a new member. With the same version, a restarted
     // member would keep its old address.
     private static Version version(StartId startId) {
-        return Version.from(1, startId.first(), startId.second(), null);
+        return Version.from(startId.third(), startId.first(), startId.second(), null);
     }
 
     private static StartId startId(Version version) {
-        return new StartId(version.minor(), version.patch());
+        return new StartId(version.minor(), version.patch(), version.major());
     }
 
     private static SwimMembershipProtocolConfig config(Periods periods) {

@@ -54,6 +54,7 @@ public final class Producer implements AutoCloseable {
                 new Producer(
                         new SendBuffer(
                                 config,
+                                // With an equal id, another's batch would pass for a retry.
                                 () -> random.nextLong(1, Long.MAX_VALUE),
                                 channel,
                                 seen,

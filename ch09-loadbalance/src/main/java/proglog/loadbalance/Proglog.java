@@ -62,6 +62,7 @@ public final class Proglog implements AutoCloseable {
                 new RetryingLog(
                         remote,
                         attempts,
+                        // With an equal id, another client's append would pass for a retry.
                         new Sequences(() -> random.nextLong(1, Long.MAX_VALUE)),
                         seen,
                         this::producer,

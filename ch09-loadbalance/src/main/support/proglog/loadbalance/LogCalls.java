@@ -50,6 +50,7 @@ record LogCalls(Attempts attempts, RandomGenerator random) {
         return headers;
     }
 
+    /// A request whose 63 random bits repeated another's would pass for a retry, and do nothing.
     long newRequestId() {
         return random.nextLong(1, Long.MAX_VALUE);
     }

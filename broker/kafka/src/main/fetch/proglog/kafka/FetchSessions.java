@@ -5,7 +5,7 @@ import io.netty.util.AttributeKey;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
@@ -20,6 +20,7 @@ final class FetchSessions {
     private static final AttributeKey<FetchSession> KEPT = AttributeKey.valueOf("proglog.fetch");
 
     private final Semaphore room;
+    private final AtomicInteger lastId = new AtomicInteger();
 
     /// @param maxPartitions of all sessions that are kept
     FetchSessions(int maxPartitions) {
@@ -74,12 +75,12 @@ final class FetchSessions {
         return session;
     }
 
-    private static void keep(FetchSession session, Channel channel) {
+    private void keep(FetchSession session, Channel channel) {
         FetchSession before = channel.attr(KEPT).get();
         if (before != null) {
             before.close();
         }
-        if (!session.keepAs(ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE))) {
+        if (!session.keepAs(lastId.updateAndGet(last -> last % Integer.MAX_VALUE + 1))) {
             return;
         }
         channel.attr(KEPT).set(session);

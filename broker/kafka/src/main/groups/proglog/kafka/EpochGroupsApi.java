@@ -68,6 +68,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
         if (version == 0
                 && joins
                 && request.memberId().isEmpty()) { // later, clients choose their ids
+            // Two members that drew the same 122 bits would share their partitions.
             request.setMemberId(Uuid.randomUuid().toString());
         }
         Heartbeat.validate(request);

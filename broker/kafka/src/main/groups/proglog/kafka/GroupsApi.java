@@ -155,6 +155,8 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
         return protocols;
     }
 
+    /// The id has 122 random bits. Two members with one id would share their partitions.
+    ///
     /// @param former the id that a static `member` has had
     static String newMemberId(Member member, Optional<String> former) {
         return member.getInstanceId().isEmpty()

@@ -38,7 +38,8 @@ final class StaticMembers {
                         .findFirst();
     }
 
-    /// The member id for a new incarnation of `instance`, at the wall-clock time `millis`.
+    /// The member id for a new incarnation of `instance`, at the wall-clock time `millis`. If it
+    /// repeated the former one, with its 122 random bits, that incarnation would not be fenced.
     static String nextMemberId(String instance, Optional<String> former, long millis) {
         long incarnation = Math.max(millis, former.map(StaticMembers::incarnation).orElse(0L) + 1);
         return instance + "-" + UUID.randomUUID() + "." + incarnation;

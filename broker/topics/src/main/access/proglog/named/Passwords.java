@@ -41,7 +41,8 @@ final class Passwords {
         return bytes;
     }
 
-    /// The id of a new password, which is never 0.
+    /// The id of a new password, which is never 0. If its 63 random bits repeated the former id,
+    /// the connections of the former password would stay open.
     static long newId() {
         return RANDOM.nextLong() | 1;
     }

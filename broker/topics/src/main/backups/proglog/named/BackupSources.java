@@ -49,6 +49,7 @@ final class BackupSources implements MomentSearch.Cluster {
     private final Routes routes;
     private final ReplicaContext node;
     private final PinnedSnapshots own;
+    // Two running backups with one number would end each other's leases, and fail.
     private final long backup = new SecureRandom().nextLong();
     private final Map<Long, String> sources = new HashMap<>(); // of the last pin of each log
     private final Map<Long, Integer> failures = new HashMap<>(); // their number for each log

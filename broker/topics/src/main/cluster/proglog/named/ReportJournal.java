@@ -20,6 +20,7 @@ final class ReportJournal {
 
     private record Entry(CopyReport report, long version) {}
 
+    // If a restart repeated it, other nodes would take a partial report for one that fits theirs.
     private final long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     // Guarded by this. Both maps are by the name of the Raft group.
     private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();

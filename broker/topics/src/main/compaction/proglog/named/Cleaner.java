@@ -90,6 +90,7 @@ final class Cleaner {
         this.state = state;
         this.engine = state.cleaning();
         this.log = state.engine().commands().orElseThrow();
+        // Two cleaners with one name would delete each other's files, and fail their passes.
         this.scratch = directory.resolve(SCRATCH + "-" + UUID.randomUUID());
         this.clock = clock;
         this.retention =

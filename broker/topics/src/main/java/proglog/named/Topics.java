@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import proglog.Deadline;
 import proglog.logs.v1.Retention;
@@ -26,7 +24,6 @@ public final class Topics {
     public static final String UNNAMED_LISTENER = BrokerAddresses.UNNAMED;
 
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
-    private static final int COUNTER_BITS = 17;
 
     private final Routes routes;
     private final ReplicaContext node;
@@ -35,8 +32,7 @@ public final class Topics {
     private final TransactionRoutes transactionCalls;
     private final Transactions transactions;
     private final PinnedSnapshots pinned;
-    private final AtomicInteger producers =
-            new AtomicInteger(ThreadLocalRandom.current().nextInt());
+    private final ProducerIds producers = new ProducerIds();
 
     /// A node of the cluster.
     ///
@@ -373,10 +369,10 @@ public final class Topics {
 
     /// An id that no other producer has.
     public long newProducerId() {
-        long place = node.reports().names().indexOf(self());
-        long unique =
-                place << COUNTER_BITS | (producers.incrementAndGet() & ((1 << COUNTER_BITS) - 1));
-        return System.currentTimeMillis() << Sequences.TIME_SHIFT
-                | (unique & ((1 << Sequences.TIME_SHIFT) - 1));
+        return producers.next(
+                self(),
+                node.registry().known(),
+                node.reports().names(),
+                System.currentTimeMillis());
     }
 }

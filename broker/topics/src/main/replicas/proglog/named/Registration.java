@@ -11,9 +11,9 @@ import proglog.grpc.Failures;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Registry;
 
-/// Keeps the registry's entries of nodes: it stores the ids of new brokers, and drops the entries
-/// of nodes that have been gone for a day. Only a node with Kafka's port stores ids, so a cluster
-/// without that port writes none. Thread-safe.
+/// Keeps the registry's entries of nodes: it stores the ids and slots of new brokers, and drops the
+/// entries of nodes that have been gone for a day. Only a node with Kafka's port stores ids, so a
+/// cluster without that port writes none. Thread-safe.
 final class Registration {
 
     private static final Duration FIRST_IDS = Duration.ofSeconds(2);
@@ -53,7 +53,18 @@ final class Registration {
                         && node.absentNodesRead(ClusterFormat.REGISTRY, all));
     }
 
+    // A node of an earlier version ignores the slots, and its place could be another node's slot.
     private Registry wanted(Registry before) {
+        Registry withIds = withIds(before);
+        boolean lacksSlot =
+                withIds.getNodesMap().values().stream()
+                        .anyMatch(entry -> entry.hasBrokerId() && !entry.hasProducerSlot());
+        return lacksSlot && node.mayBegin(ClusterFormat.ALLOCATED_IDS, node.catalogue().state())
+                ? ProducerIds.withSlots(withIds, voters())
+                : withIds;
+    }
+
+    private Registry withIds(Registry before) {
         List<String> voters = voters();
         if (voters.containsAll(before.getNodesMap().keySet())
                 && voters.stream().allMatch(name -> BrokerIds.isStored(before, name))) {

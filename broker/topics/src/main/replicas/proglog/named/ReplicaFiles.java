@@ -80,7 +80,8 @@ record ReplicaFiles(Path directory) {
                 && !DirectoryOwner.read(directory).clusterId().equals(group);
     }
 
-    /// Writes a new ticket, durably, and returns it.
+    /// Writes a new ticket, durably, and returns it. If its 63 random bits repeated the former
+    /// ticket, a replica that has lost its files would not be fenced, and could vote twice.
     long newTicket() throws IOException {
         long ticket = new SecureRandom().nextLong(1, Long.MAX_VALUE);
         DurableFiles.createDirectories(directory);

@@ -57,6 +57,22 @@ final class RegistrationTest {
     }
 
     @Test
+    void givesEachBrokerASlotOfItsOwnForTheIdsOfProducers() {
+        node.context.kafkaAddress().set("host:1");
+        Registry first = lookUntil(BrokerIds::areStored);
+        assertThat(first.getNodesOrThrow("b").hasProducerSlot()).isTrue();
+
+        List<String> voters = List.of("new", "b");
+        Registry registry =
+                ProducerIds.withSlots(BrokerIds.assigned(first, voters, List.of()), voters);
+
+        // Whichever place a node believes to have among the voters, the time and its slot decide.
+        assertThat(List.of("b", "new"))
+                .map(name -> new ProducerIds().next(name, registry, List.of(name), 5) >> 17)
+                .containsExactly(5L * 16, 5L * 16 + 1);
+    }
+
+    @Test
     void storesADrainingFromMemoryButNoIdWithoutKafkasPort() {
         registration = new Registration(node.context);
         node.context.isDraining().set(true);

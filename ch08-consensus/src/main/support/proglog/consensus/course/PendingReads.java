@@ -30,7 +30,8 @@ final class PendingReads {
     private final long againMillis;
     private final Map<Long, Question> questions = new TreeMap<>(); // by number
     private List<CompletableFuture<Void>> next = new ArrayList<>();
-    private long number = new SplittableRandom().nextLong(); // not one from before a restart
+    // The response to an equal number from before a restart would let a read see a stale state.
+    private long number = new SplittableRandom().nextLong();
     private long dueMillis; // when the questions without a response are asked again
 
     /// @param againMillis how long it waits for a response

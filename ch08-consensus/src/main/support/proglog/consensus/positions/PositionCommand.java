@@ -47,7 +47,8 @@ public record PositionCommand(String name, long offset) {
         }
     }
 
-    /// A command that gives a log a new, random id: see [SavedPositions#LOG_ID].
+    /// A command that gives a log a new, random id: see [SavedPositions#LOG_ID]. If its 63 bits
+    /// repeated the former id, clients would not notice that the log was replaced.
     public static Bytes newLogId() {
         long id = new SecureRandom().nextLong(1, Long.MAX_VALUE);
         return new PositionCommand(SavedPositions.LOG_ID, id).encode();

@@ -42,8 +42,9 @@ final class RpcStream implements RpcTransport.Listener {
     private final Map<Long, Call> calls = new ConcurrentHashMap<>();
     private final AtomicLong ownBytes = new AtomicLong(); // in flight
     private final AtomicLong bytesInFlight; // with those of other groups on the same link
-    // Guarded by lock. Random, for a response to another group may come on a shared link.
-    private long lastId = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
+    // Guarded by lock. Random, for a response to another group may come on a shared link,
+    // and with an equal id it would complete a call of this one.
+    private long lastId = ThreadLocalRandom.current().nextLong();
     private volatile Optional<RpcTransport> stream = Optional.empty(); // written under lock
     private Optional<RpcTransport> control = Optional.empty(); // guarded by lock
     private volatile boolean isStreamSpare; // the last call did not need it; written under lock
