@@ -165,6 +165,7 @@
                 <source>src/main/groups</source>
                 <source>src/main/batches</source>
                 <source>src/main/catalogue</source>
+                <source>src/main/shares</source>
                 <source>src/main/disk</source>
               </sources>
             </configuration>

@@ -73,7 +73,12 @@ record TransactionsApi(Topics topics, LateRequests late) {
                 () -> {
                     ProducerEpoch producer =
                             topics.transactions()
-                                    .init(id, request.transactionTimeoutMs(), present, deadline());
+                                    .init(
+                                            id,
+                                            caller.subject().name(),
+                                            request.transactionTimeoutMs(),
+                                            present,
+                                            deadline());
                     response.setProducerId(producer.getId())
                             .setProducerEpoch((short) producer.getEpoch());
                 });

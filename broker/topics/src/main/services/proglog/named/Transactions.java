@@ -78,11 +78,25 @@ public final class Transactions {
                 .sum();
     }
 
-    /// Gives `id` a producer, after it has aborted the transaction of the one before.
-    ///
-    /// @param present the producer, if it asks for a new epoch
+    /// Like the next method, for a producer whose principal is not known.
     public ProducerEpoch init(
             String id, int timeoutMillis, Optional<ProducerEpoch> present, Deadline deadline) {
+        return init(id, "", timeoutMillis, present, deadline);
+    }
+
+    /// Gives `id` a producer, after it has aborted the transaction of the one before.
+    ///
+    /// @param principal in whose share of the memory the id counts from now on
+    /// @param present the producer, if it asks for a new epoch
+    public ProducerEpoch init(
+            String id,
+            String principal,
+            int timeoutMillis,
+            Optional<ProducerEpoch> present,
+            Deadline deadline) {
+        if (id.isEmpty()) {
+            throw new IllegalArgumentException("a transactional id must not be empty");
+        }
         if (timeoutMillis <= 0 || timeoutMillis > maxTimeout.toMillis()) {
             throw RejectionReason.INVALID_TRANSACTION_TIMEOUT.exception(
                     "set transaction.timeout.ms to between 1 and %s, which is the nodes' transaction-max-timeout"
@@ -92,7 +106,13 @@ public final class Transactions {
         enable(deadline);
         while (true) {
             TransactionState state =
-                    coordinator.change(id, one -> one.init(timeoutMillis, present), deadline);
+                    coordinator.change(
+                            id,
+                            one ->
+                                    coordinator
+                                            .evicted()
+                                            .init(one, principal, timeoutMillis, present),
+                            deadline);
             if (state.getPhase() == TransactionState.Phase.PHASE_EMPTY) {
                 return state.getProducer();
             }

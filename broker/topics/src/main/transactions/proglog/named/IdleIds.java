@@ -1,7 +1,9 @@
 package proglog.named;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import proglog.loadbalance.FanOut;
@@ -10,11 +12,13 @@ import proglog.named.v1.TransactionState;
 /// Deletes idle transactional ids. Thread-safe.
 ///
 /// @param change applies a rule to an id under its lock, so an id that was used meanwhile stays
+/// @param remember stores ids among the [EvictedIds], or throws
 record IdleIds(
         TransactionStore store,
         TransactionRoom room,
         Function<TransactionState, Transaction> rules,
-        BiConsumer<String, Function<Transaction, TransactionState>> change) {
+        BiConsumer<String, Function<Transaction, TransactionState>> change,
+        Consumer<List<String>> remember) {
 
     private static final int AT_ONCE = 64;
 
@@ -23,7 +27,23 @@ record IdleIds(
         delete(
                 store.all().stream().filter(deletedBy(Transaction::expire)).toList(),
                 Transaction::expire);
-        delete(room.surplus(deletedBy(Transaction::evict)), Transaction::evict);
+        if (room.isCrowded()) {
+            evict();
+        }
+    }
+
+    private void evict() {
+        List<TransactionState> surplus =
+                room.surplus(
+                        store.all().stream()
+                                .filter(deletedBy(Transaction::evict))
+                                .sorted(Comparator.comparingLong(TransactionState::getMillis))
+                                .toList());
+        if (!surplus.isEmpty()) {
+            remember.accept(surplus.stream().map(TransactionState::getId).toList());
+            delete(surplus, Transaction::evict);
+            room.evicted(surplus);
+        }
     }
 
     private Predicate<TransactionState> deletedBy(Function<Transaction, TransactionState> rule) {

@@ -61,7 +61,9 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
         ABORT
     }
 
-    private static final Duration EXPIRY = Duration.ofDays(7); // as in Kafka
+    /// How long an idle id is kept, as in Kafka.
+    static final Duration EXPIRY = Duration.ofDays(7);
+
     private static final Duration LEAST_IDLE = Duration.ofMinutes(1);
     private static final int LAST_EPOCH = Short.MAX_VALUE - 1; // as in Kafka
 

@@ -221,9 +221,9 @@ final class TransactionCoordinator {
         boolean isNew = before.getPhase() == Transaction.DEAD;
         boolean grows = isNew || Transaction.isOngoing(next);
         if (isNew) {
-            room.requireForId();
+            room.requireForId(next);
         } else if (grows) {
-            room.requireFor(next);
+            room.requireFor(before, next);
         }
         Bytes command = command(next);
         var _ =
@@ -373,7 +373,24 @@ final class TransactionCoordinator {
 
     /// Deletes the ids that have expired, and evicts others if room is short.
     void sweep() {
-        new IdleIds(store, room, this::rules, (id, rule) -> change(id, rule, Deadline.never()))
+        new IdleIds(
+                        store,
+                        room,
+                        this::rules,
+                        (id, rule) -> change(id, rule, Deadline.never()),
+                        this::rememberEviction)
                 .sweep();
+    }
+
+    private void rememberEviction(List<String> ids) {
+        TransactionState next = store.evicted().with(ids, host.clock().millis());
+        var _ = Deadline.after(PATIENCE).await(host.engine().propose(ledTerm(), command(next)));
+        if (!store.evicted().state().equals(next)) {
+            throw new LogUnavailableException("an earlier eviction has come between");
+        }
+    }
+
+    EvictedIds evicted() {
+        return store.evicted();
     }
 }

@@ -26,8 +26,9 @@ final class TransactionStore {
     private final Map<String, TransactionState> all = new ConcurrentHashMap<>();
     private final Map<String, TransactionState> unfinished = new ConcurrentHashMap<>();
     private final Map<String, Long> beganNanos = new ConcurrentHashMap<>(); // of ongoing ones
-    private volatile long finishedBytes; // written by the thread that applies
-    private volatile long unfinishedBytes; // the same
+    private final Holdings finishedHoldings = new Holdings();
+    private final Holdings unfinishedHoldings = new Holdings();
+    private volatile EvictedIds evicted = EvictedIds.NONE; // written by the thread that applies
 
     /// @param groups applies the offsets of a committed transaction to their group
     TransactionStore(Consumer<Group> groups) {
@@ -56,19 +57,25 @@ final class TransactionStore {
     }
 
     /// About how much memory the [#unfinished] ids take.
-    long unfinishedBytes() {
-        return unfinishedBytes;
+    Holdings unfinishedHoldings() {
+        return unfinishedHoldings;
     }
 
     /// The same for all other ids.
-    long finishedBytes() {
-        return finishedBytes;
+    Holdings finishedHoldings() {
+        return finishedHoldings;
+    }
+
+    EvictedIds evicted() {
+        return evicted;
     }
 
     // The offsets move first: a reader that finds none pending then finds them in the group.
     void apply(ByteBuffer command) {
         TransactionState next = decode(command);
-        if (next.getRevision() != find(next.getId()).getRevision() + 1) {
+        TransactionState before =
+                next.getId().equals(EvictedIds.ID) ? evicted.state() : find(next.getId());
+        if (next.getRevision() != before.getRevision() + 1) {
             return;
         }
         if (next.getPhase() == Phase.PHASE_PREPARE_COMMIT) {
@@ -89,7 +96,12 @@ final class TransactionStore {
     }
 
     private void put(TransactionState next) {
-        count(find(next.getId()), next);
+        if (next.getId().equals(EvictedIds.ID)) {
+            evicted = next.getPhase() == Transaction.DEAD ? EvictedIds.NONE : new EvictedIds(next);
+            return;
+        }
+        count(find(next.getId()), -1);
+        count(next, 1);
         if (!Transaction.isOngoing(next)) {
             beganNanos.remove(next.getId());
         } else {
@@ -103,13 +115,13 @@ final class TransactionStore {
         return Transaction.isOngoing(state) || Transaction.isPrepared(state);
     }
 
-    private void count(TransactionState before, TransactionState next) {
-        long ofUnfinished =
-                (isUnfinished(next) ? bytes(next) : 0) - (isUnfinished(before) ? bytes(before) : 0);
-        long unfinishedTotal = unfinishedBytes + ofUnfinished;
-        long finishedTotal = finishedBytes + bytes(next) - bytes(before) - ofUnfinished;
-        unfinishedBytes = unfinishedTotal;
-        finishedBytes = finishedTotal;
+    private void count(TransactionState state, int sign) {
+        (isUnfinished(state) ? unfinishedHoldings : finishedHoldings)
+                .add(holder(state), sign * bytes(state));
+    }
+
+    static Holder holder(TransactionState state) {
+        return Holder.of(state.getPrincipal(), state.getId());
     }
 
     /// About how much memory the id with `state` takes.
@@ -124,6 +136,9 @@ final class TransactionStore {
         for (TransactionState state : all.values()) {
             state.writeDelimitedTo(out);
         }
+        if (!evicted.equals(EvictedIds.NONE)) {
+            evicted.state().writeDelimitedTo(out);
+        }
         return out.toByteArray();
     }
 
@@ -131,8 +146,9 @@ final class TransactionStore {
         all.clear();
         unfinished.clear();
         beganNanos.clear();
-        finishedBytes = 0;
-        unfinishedBytes = 0;
+        finishedHoldings.clear();
+        unfinishedHoldings.clear();
+        evicted = EvictedIds.NONE;
         for (InputStream in = new ByteArrayInputStream(snapshot); in.available() > 0; ) {
             put(TransactionState.parseDelimitedFrom(in));
         }

@@ -33,8 +33,16 @@ record SharedLimits(Routes routes, TransactionRoutes transactions, ReplicatedLog
     }
 
     private static void addCoordinator(List<Usage> all, TransactionStore ids) {
-        all.add(new Usage("transactional_ids", ids.finishedBytes(), TransactionRoom.MAX_BYTES));
-        all.add(new Usage("open_transactions", ids.unfinishedBytes(), TransactionRoom.MAX_BYTES));
+        all.add(
+                new Usage(
+                        "transactional_ids",
+                        "",
+                        ids.finishedHoldings().usage(TransactionRoom.MAX_BYTES)));
+        all.add(
+                new Usage(
+                        "open_transactions",
+                        "",
+                        ids.unfinishedHoldings().usage(TransactionRoom.MAX_BYTES)));
     }
 
     private static void addPartition(List<Usage> all, Replica leader) {

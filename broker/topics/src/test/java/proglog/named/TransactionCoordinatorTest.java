@@ -24,6 +24,7 @@ import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
 import proglog.named.v1.JoinRequest;
 import proglog.named.v1.Marker;
+import proglog.named.v1.ProducerEpoch;
 import proglog.named.v1.TransactionState;
 
 /// The coordinator without disks. [TransactionalReplicaTest] has it on a real replica.
@@ -62,7 +63,34 @@ final class TransactionCoordinatorTest {
     }
 
     private void init(String id) {
-        change(id, one -> one.init(TIMEOUT_MILLIS, Optional.empty()));
+        init(id, "", Optional.empty());
+    }
+
+    private ProducerEpoch init(String id, String principal, Optional<ProducerEpoch> present) {
+        return change(id, one -> store.evicted().init(one, principal, TIMEOUT_MILLIS, present))
+                .getProducer();
+    }
+
+    private ProducerEpoch start(String id, String principal) {
+        return init(id, principal, Optional.empty());
+    }
+
+    // Takes new ids until one has to wait, and returns their number.
+    private int flood(String prefix, String principal) {
+        for (int taken = 0; ; taken++) {
+            try {
+                millis.incrementAndGet();
+                start(prefix + taken, principal);
+            } catch (RejectedException full) {
+                assertThat(full).hasMessageContainingAll(principal, "a new one waits");
+                return taken;
+            }
+        }
+    }
+
+    private void sweepAfter(Duration idle) {
+        millis.addAndGet(idle.toMillis());
+        coordinator.sweep();
     }
 
     private Marker join(String id) {
@@ -245,60 +273,91 @@ final class TransactionCoordinatorTest {
         millis.addAndGet(Duration.ofDays(6).toMillis());
         coordinator.sweep();
         store.restore(store.snapshot());
-        assertThat(store.finishedBytes())
+        assertThat(store.finishedHoldings().total())
                 .isEqualTo(256 + 3L * store.find("idle").getSerializedSize());
 
         millis.addAndGet(Duration.ofDays(1).toMillis());
         coordinator.sweep();
 
-        assertThat(store.finishedBytes()).isZero();
-        assertThat(store.unfinishedBytes()).isEqualTo(TransactionStore.bytes(store.find("open")));
+        assertThat(store.finishedHoldings().total()).isZero();
+        assertThat(store.unfinishedHoldings().total())
+                .isEqualTo(TransactionStore.bytes(store.find("open")));
         store.restore(new byte[0]);
         assertThat(store.unfinished()).isEmpty();
     }
 
     @Test
     void aNewIdWaitsUntilTheIdsThatHaveBeenIdleLongestAreEvicted() {
-        for (int i = 10; i < 26; i++) {
-            millis.incrementAndGet();
-            init("job-" + i);
-        }
-        coordinator = coordinator(store.finishedBytes());
-        init("job-26");
+        coordinator = coordinator(20_000);
+        int taken = flood("job-", "sink");
         coordinator.sweep();
-        assertThatThrownBy(() -> init("job-27")).hasMessageContaining("a new one waits");
+        assertThat(store.all()).hasSize(taken);
 
         millis.addAndGet(Duration.ofMinutes(1).toMillis());
-        tickUntil(() -> store.all().size() <= 14);
+        tickUntil(() -> store.all().size() <= taken - 4);
 
         assertThat(store.all())
                 .map(TransactionState::getId)
-                .hasSize(14)
-                .doesNotContain("job-10", "job-11", "job-12");
+                .doesNotContain("job-0")
+                .contains("job-" + (taken - 1));
+        start("job-" + taken, "sink");
     }
 
     @Test
-    void evictionBeginsBeforeTheLimit() {
-        init("app");
-        long used = store.finishedBytes();
+    void anotherPrincipalsIdsNeitherEvictARunningProducerNorKeepANewOneOut() {
+        coordinator = coordinator(20_000);
+        ProducerEpoch running = start("job-billing-1", "billing");
+        ProducerEpoch fenced = start("job-billing-2", "billing");
+        ProducerEpoch successor = start("job-billing-2", "billing");
+        sweepAfter(Duration.ofHours(1));
 
-        assertThat(new TransactionRoom(store, used + used / 20).isCrowded()).isTrue();
-        assertThat(new TransactionRoom(store, used + used / 10).isCrowded()).isFalse();
+        int taken = flood("job-billing-9", "sink");
+        coordinator.sweep(); // only the ids of billing are idle
+        start("job-billing-3", "billing");
+        sweepAfter(Duration.ofMinutes(1));
+
+        assertThat(store.all()).hasSizeLessThan(taken);
+        assertThat(join("job-billing-1").getProducer()).isEqualTo(running);
+        assertThat(join("job-billing-2").getProducer()).isEqualTo(successor);
+        assertThatThrownBy(() -> init("job-billing-2", "billing", Optional.of(fenced)))
+                .hasMessageContaining("has a later producer");
     }
 
     @Test
-    void largeTransactionsAreRejectedBeforeSmallOnes() {
-        begin("large");
+    void noEvictionUndoesAFencing() throws IOException {
+        coordinator = coordinator(20_000);
+        Optional<ProducerEpoch> fenced = Optional.of(start("job-00", "sink"));
+        start("job-00", "sink");
+        flood("job-", "sink");
+        sweepAfter(Duration.ofMinutes(1));
+        assertThat(store.find("job-00").getPhase()).isEqualTo(Transaction.DEAD);
+        store.restore(store.snapshot());
+        sweepAfter(Duration.ofDays(6));
+
+        assertThatThrownBy(() -> init("job-00", "any", fenced))
+                .hasMessageContaining("may have been evicted");
+        assertThat(coordinator.all(deadline())).map(TransactionState::getId).doesNotContain("");
+        assertThat(init("unrelated", "any", fenced).getEpoch()).as("as in Kafka").isZero();
+
+        sweepAfter(Duration.ofDays(1));
+        assertThat(init("job-00", "any", fenced).getEpoch()).as("it would have expired").isZero();
+    }
+
+    @Test
+    void openTransactionsAreRejectedOnlyForThePrincipalThatHoldsTheMost() {
+        start("large", "sink");
+        start("further", "sink");
+        start("small", "billing");
         assertThatThrownBy(() -> sendOffset("large", "billing", 7, 1 << 20))
                 .hasMessageContaining("are limited to");
         sendOffset("large", "billing", 7, 5000);
-        coordinator = coordinator(store.unfinishedBytes());
-        sendOffset("large", "billing", 8, 0);
+        coordinator = coordinator(store.unfinishedHoldings().total() * 9 / 8);
 
-        assertThatThrownBy(() -> sendOffset("large", "billing", 9, 0))
-                .hasMessageContaining("open transactions take");
-        begin("small");
-        coordinator = coordinator(store.unfinishedBytes() / 2);
-        assertThatThrownBy(() -> begin("another")).hasMessageContaining("open transactions take");
+        assertThatThrownBy(() -> join("further"))
+                .hasMessageContainingAll("'sink'", "open transactions");
+        sendOffset("large", "billing", 8, 0);
+        assertThatThrownBy(() -> sendOffset("large", "billing", 9, 500))
+                .hasMessageContaining("open transactions");
+        assertThat(join("small").getKind()).isEqualTo(Marker.Kind.KIND_BEGIN);
     }
 }

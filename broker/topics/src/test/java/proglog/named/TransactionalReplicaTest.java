@@ -407,8 +407,8 @@ final class TransactionalReplicaTest {
         now = now.plus(Duration.ofDays(7));
         coordinator.sweep();
         assertThat(coordinator.all(deadline())).isEmpty();
-        assertThat(replica.state().transactionalIds().finishedBytes()).isZero();
-        assertThat(replica.state().transactionalIds().unfinishedBytes()).isZero();
+        assertThat(replica.state().transactionalIds().finishedHoldings().total()).isZero();
+        assertThat(replica.state().transactionalIds().unfinishedHoldings().total()).isZero();
     }
 
     @Test
@@ -446,7 +446,7 @@ final class TransactionalReplicaTest {
             init("job-" + i);
         }
         TransactionStore store = replica.state().transactionalIds();
-        coordinator = coordinator(store.finishedBytes() - 1);
+        coordinator = coordinator(store.finishedHoldings().total() - 1);
         coordinator.sweep();
         assertThatThrownBy(() -> init("billing"))
                 .isInstanceOfSatisfying(
