@@ -1,12 +1,13 @@
 package proglog.consensus;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
 import proglog.Consistency;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -20,9 +21,8 @@ import proglog.consensus.routing.AppendLimits;
 /// like records, and as safe. Thread-safe.
 ///
 /// The cluster keeps [#MAX_NAMES] at most. A further name displaces the one that was saved longest
-/// ago if the log has gone on for seven days since, and is rejected otherwise. One family of names
-/// gets only a [Share], so that a program which makes up names leaves room. The later of two saves
-/// counts, even if its offset is lower.
+/// ago if the log has gone on for seven days since, and is rejected otherwise. The later of two
+/// saves counts, even if its offset is lower.
 public final class Positions {
 
     /// The greatest number of names.
@@ -32,7 +32,6 @@ public final class Positions {
     public static final int MAX_NAME_BYTES = PositionCommand.MAX_NAME_BYTES;
 
     private static final Duration ABANDONED = Duration.ofDays(7);
-    private static final Share OF_A_FAMILY = new Share(6);
 
     private final Consensus<OffsetRange> consensus;
     private final LogStateMachine machine;
@@ -57,19 +56,27 @@ public final class Positions {
     /// [proglog.OutcomeUnknownException] the save may be retried, unless another consumer uses the
     /// same name.
     public void save(String name, long offset, Deadline deadline) {
+        save(name, offset, () -> 0, deadline);
+    }
+
+    /// The same for a caller that shares the names among holders.
+    ///
+    /// @param admit runs for one new name at a time; it returns its [PositionCommand#holder], or
+    ///   throws
+    public void save(String name, long offset, IntSupplier admit, Deadline deadline) {
         if (offset == PositionCommand.DELETED) {
             throw new IllegalArgumentException("the offset %s is reserved".formatted(offset));
         }
-        propose(name, offset, deadline);
+        propose(name, offset, admit, deadline);
     }
 
     /// Deletes the position of `name`, as [#save] stores one. A node that does not know this method
     /// yet stores an offset past the end of any log instead.
     public void delete(String name, Deadline deadline) {
-        propose(name, PositionCommand.DELETED, deadline);
+        propose(name, PositionCommand.DELETED, () -> 0, deadline);
     }
 
-    private void propose(String name, long offset, Deadline deadline) {
+    private void propose(String name, long offset, IntSupplier admit, Deadline deadline) {
         if (name.equals(SavedPositions.LOG_ID)) {
             throw new IllegalArgumentException("the name '%s' is reserved".formatted(name));
         }
@@ -83,7 +90,7 @@ public final class Positions {
         if (offset == PositionCommand.DELETED || machine.position(name).isPresent()) {
             most.await(consensus.propose(now.term(), command.encode()));
         } else {
-            add(command, now.term(), most);
+            add(command, admit, now.term(), most);
         }
     }
 
@@ -93,25 +100,8 @@ public final class Positions {
                 .anyMatch(saved -> machine.lastTimeNanos() - saved < ABANDONED.toNanos());
     }
 
-    /// Rejects the new `name` if the positions of its family that may be in use have their share.
-    static void requireShare(LogStateMachine machine, String name) {
-        if (machine.positions(SavedPositions::size) < OF_A_FAMILY.of(MAX_NAMES, 0)) {
-            return;
-        }
-        long abandoned = machine.lastTimeNanos() - ABANDONED.toNanos();
-        List<String> used = machine.positions(saved -> saved.savedAfter(abandoned));
-        long own = used.stream().map(Share::family).filter(Share.family(name)::equals).count();
-        if (own > 0 && own >= OF_A_FAMILY.of(MAX_NAMES, used.size() - own)) {
-            throw new IllegalArgumentException(
-                    ("the log has the positions of %s consumers with names like this one, all saved"
-                                    + " in its last seven days: reuse a name, or delete some with"
-                                    + " proglog positions <name> --delete")
-                            .formatted(own));
-        }
-    }
-
     // One new name at a time, so that each finds the room that it has seen.
-    private void add(PositionCommand command, long term, Deadline deadline) {
+    private void add(PositionCommand command, IntSupplier admit, long term, Deadline deadline) {
         try {
             if (!adding.tryLock(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
                 throw new LogUnavailableException("too many new consumers save their positions");
@@ -128,8 +118,8 @@ public final class Positions {
                                         + " some with proglog positions <name> --delete")
                                 .formatted(MAX_NAMES));
             }
-            requireShare(machine, command.name());
-            deadline.await(consensus.propose(term, command.encode()));
+            var held = new PositionCommand(command.name(), command.offset(), admit.getAsInt());
+            deadline.await(consensus.propose(term, held.encode()));
         } finally {
             adding.unlock();
         }
@@ -155,16 +145,21 @@ public final class Positions {
         return machine.positions();
     }
 
-    /// The fraction of [#MAX_NAMES] in use, or of the largest family's share if that is more.
-    public double usage() {
+    /// The number of names that this node has applied.
+    public int size() {
+        return machine.positions(SavedPositions::size);
+    }
+
+    /// The [PositionCommand#holder] of each name that was saved in the log's last seven days.
+    public Map<String, Integer> holders() {
         long abandoned = machine.lastTimeNanos() - ABANDONED.toNanos();
-        List<String> used = machine.positions(saved -> saved.savedAfter(abandoned));
-        Map<String, Integer> families = new HashMap<>();
-        used.forEach(name -> families.merge(Share.family(name), 1, Integer::sum));
-        int largest = families.values().stream().reduce(0, Math::max);
-        return Math.max(
-                (double) used.size() / MAX_NAMES,
-                OF_A_FAMILY.usage(largest, MAX_NAMES, used.size()));
+        return machine.positions(saved ->
+                saved.savedAfter(abandoned).stream().collect(toMap(name -> name, saved::holder)));
+    }
+
+    /// The fraction of [#MAX_NAMES] that those names take.
+    public double usage() {
+        return (double) holders().size() / MAX_NAMES;
     }
 
     /// The id of the log, as far as this node has applied it; 0 if there is none yet.

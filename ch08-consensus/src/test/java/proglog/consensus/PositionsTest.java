@@ -1,7 +1,6 @@
 package proglog.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static proglog.consensus.Commands.batch;
 import static proglog.consensus.Commands.command;
@@ -13,6 +12,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -151,42 +151,38 @@ final class PositionsTest {
         assertThat(positions.applied()).hasSize(Positions.MAX_NAMES).containsEntry(lettered(0), 5L);
     }
 
-    // Each such name is a family of its own.
     private static String lettered(int number) {
         return "n" + Character.toString(0x4E00 + number);
     }
 
     @Test
-    void leaveRoomBesideAProgramThatMakesUpNames() {
+    void askForTheHolderOfANewNameOnlyAndKeepIt() {
         consensus.lead(1);
         consensus.commitAtOnce();
-        for (int i = 0; i < 7500; i++) {
-            positions.save("job-" + i, i, soon());
-        }
+        positions.save("job", 1, () -> -1, soon());
+        positions.save("job", 2, () -> 7, soon());
+        positions.save("billing", 3, soon());
 
-        assertThatThrownBy(() -> positions.save("job-7500", 0, soon()))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("7500 consumers with names like this one");
-        positions.save("job-0", 5, soon());
-        positions.save("billing-1", 6, soon());
-        assertThat(positions.applied()).hasSize(7501).containsEntry("job-0", 5L);
-        assertThat(positions.usage()).isBetween(1.0, 1.001);
+        assertThat(positions.applied()).isEqualTo(Map.of("job", 2L, "billing", 3L));
+        assertThat(positions.holders()).isEqualTo(Map.of("job", -1, "billing", 0));
+        assertThat(positions.usage()).isEqualTo(2.0 / Positions.MAX_NAMES);
     }
 
     @Test
-    void countTowardsTheShareOfTheirFamilyForSevenDays() {
+    void countForTheirHolderForSevenDaysAlsoAfterASnapshot() throws IOException {
         LogStateMachine machine = new LogStateMachine(new RaftLogReader());
-        for (int i = 0; i < 7500; i++) {
-            machine.apply(i, new PositionCommand("job-" + i, i).encode());
-        }
-        machine.apply(10_001, command(batch("a"), Duration.ofDays(6).toNanos()));
-        assertThatThrownBy(() -> Positions.requireShare(machine, "job-7500"))
-                .isInstanceOf(IllegalArgumentException.class);
+        machine.apply(1, new PositionCommand("job", 5, 7).encode());
+        machine.apply(2, command(batch("a"), Duration.ofDays(7).toNanos()));
+        machine.apply(3, new PositionCommand("billing", 5).encode());
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        machine.snapshot(snapshot);
 
-        machine.apply(10_002, command(batch("b"), Duration.ofDays(7).toNanos()));
+        LogStateMachine restored = new LogStateMachine(new RaftLogReader());
+        restored.restore(new ByteArrayInputStream(snapshot.toByteArray()));
 
-        assertThatCode(() -> Positions.requireShare(machine, "job-7500"))
-                .doesNotThrowAnyException();
+        assertThat(restored.<Integer>positions(saved -> saved.holder("job"))).isEqualTo(7);
+        assertThat(restored.<List<String>>positions(saved -> saved.savedAfter(0)))
+                .containsExactly("billing");
     }
 
     @Test

@@ -40,7 +40,7 @@ final class AbandonedGroupsTest {
 
                 int groups = 0;
                 while (abandon(raw, "anonymous-" + groups).equals(Set.of(Errors.NONE))) {
-                    assertThat(++groups).isLessThan(2000);
+                    assertThat(++groups).isLessThan(4000);
                 }
                 assertThat(abandon(raw, "anonymous-" + groups))
                         .containsExactly(Errors.INVALID_COMMIT_OFFSET_SIZE);

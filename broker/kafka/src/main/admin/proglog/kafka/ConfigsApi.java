@@ -216,7 +216,7 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         repeats.requireOnce(resource);
         if (resource.type() == GROUP) {
             caller.require(Need.CONFIGURE_GROUP, resource.name());
-            return new GroupConfig(topics, resource.name()).change(change::applyTo, batch);
+            return new GroupConfig(topics, resource.name()).change(change::applyTo, batch, caller);
         }
         if (resource.type() != TOPIC) {
             caller.require(Need.CONFIGURE_BROKER);

@@ -51,9 +51,12 @@ record GroupConfig(Topics topics, String name) {
 
     /// Lets `change` edit the chosen settings, and stores them if all are valid.
     Supplier<?> change(
-            BiConsumer<Map<String, String>, List<TopicSetting>> change, TopicBatch batch) {
+            BiConsumer<Map<String, String>, List<TopicSetting>> change,
+            TopicBatch batch,
+            Caller caller) {
         return batch.configureGroup(
                 name,
+                caller.subject().name(),
                 chosen -> {
                     change.accept(chosen, settings());
                     chosen.replaceAll((key, value) -> GroupSetting.named(key).checked(value));

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -16,6 +15,7 @@ import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.requests.FetchMetadata;
 import proglog.Deadline;
+import proglog.named.Holdings.Claim;
 import proglog.named.Topics;
 
 /// The partitions that a consumer fetches, and which of them are *due*: they may have news for it.
@@ -29,7 +29,7 @@ final class FetchSession implements AutoCloseable {
     private static final Duration REVIEW = Duration.ofSeconds(5);
 
     private final Runnable wake;
-    private final Semaphore room;
+    private final Room room;
     private final Queue<SessionPartition> due = new ConcurrentLinkedQueue<>();
     private final Map<TopicPartition, SessionPartition> partitions = new HashMap<>();
     private final List<SessionPartition> repeated = new ArrayList<>(); // guarded by this, as above
@@ -40,11 +40,17 @@ final class FetchSession implements AutoCloseable {
     private long turns;
     private Deadline review = Deadline.after(REVIEW);
 
+    /// The partitions that the sessions of a principal may keep.
+    interface Room {
+
+        /// Takes `more` of them if they are left, or returns some if `more` is negative.
+        boolean take(int more, Claim claim);
+    }
+
     /// A session without an id, with the partitions of the full request `request`.
     ///
     /// @param wake runs when a partition becomes due, and must not block
-    /// @param room has a permit for each partition that sessions with an id may still take
-    FetchSession(FetchRequestData request, Runnable wake, Semaphore room) {
+    FetchSession(FetchRequestData request, Runnable wake, Room room) {
         this.wake = wake;
         this.room = room;
         for (FetchTopic topic : request.topics()) {
@@ -107,10 +113,9 @@ final class FetchSession implements AutoCloseable {
 
     private boolean reserve() {
         int more = partitions.size() - reserved;
-        if (more > 0 && !room.tryAcquire(more)) {
+        if (more != 0 && !room.take(more, isKept() ? Claim.RUNNING : Claim.NEW)) {
             return false;
         }
-        room.release(Math.max(0, -more));
         reserved += more;
         return true;
     }
@@ -159,7 +164,6 @@ final class FetchSession implements AutoCloseable {
         repeated.forEach(SessionPartition::close);
         partitions.clear();
         due.clear();
-        room.release(reserved);
-        reserved = 0;
+        var _ = reserve(); // which returns the room
     }
 }

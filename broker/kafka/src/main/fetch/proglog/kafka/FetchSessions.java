@@ -4,11 +4,13 @@ import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
+import proglog.named.Holder;
+import proglog.named.Holdings;
+import proglog.named.Holdings.Claim;
 
 /// Finds the [FetchSession] of a request. Thread-safe.
 ///
@@ -19,17 +21,33 @@ final class FetchSessions {
 
     private static final AttributeKey<FetchSession> KEPT = AttributeKey.valueOf("proglog.fetch");
 
-    private final Semaphore room;
+    private final Holdings holdings = new Holdings();
+    private final int maxPartitions;
     private final AtomicInteger lastId = new AtomicInteger();
 
-    /// @param maxPartitions of all sessions that are kept
+    /// @param maxPartitions of all sessions that are kept; their principals share them
     FetchSessions(int maxPartitions) {
-        this.room = new Semaphore(maxPartitions);
+        this.maxPartitions = maxPartitions;
     }
 
-    /// How many more partitions the sessions may have.
-    int room() {
-        return room.availablePermits();
+    /// The used fraction of the share that is the first to decline a session.
+    double usage() {
+        return holdings.usage(maxPartitions);
+    }
+
+    private FetchSession open(FetchRequestData request, Connection connection) {
+        String principal = connection.caller().subject().name();
+        Holder holder = new Holder(Holder.key(principal), principal, "");
+        return new FetchSession(
+                request, connection::wake, (more, claim) -> take(holder, more, claim));
+    }
+
+    private synchronized boolean take(Holder holder, int more, Claim claim) {
+        if (more > 0 && holdings.obstacle(maxPartitions, holder, more, claim).isPresent()) {
+            return false;
+        }
+        holdings.add(holder, more);
+        return true;
     }
 
     /// Whether `request` names all its partitions, and gets a result for each.
@@ -52,7 +70,7 @@ final class FetchSessions {
                     connection);
         }
         named.ifPresent(FetchSession::close);
-        FetchSession session = new FetchSession(request, connection::wake, room);
+        FetchSession session = open(request, connection);
         if (request.sessionEpoch() == FetchMetadata.INITIAL_EPOCH) {
             keep(session, channel);
         }
@@ -70,7 +88,7 @@ final class FetchSessions {
         }
         if (session.isEmpty()) { // as in Kafka, that ends a session
             session.close();
-            return new FetchSession(new FetchRequestData(), connection::wake, room);
+            return open(new FetchRequestData(), connection);
         }
         return session;
     }

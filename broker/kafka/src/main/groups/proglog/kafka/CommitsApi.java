@@ -28,6 +28,8 @@ import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
 import proglog.named.History;
+import proglog.named.Holder;
+import proglog.named.Holdings.Claim;
 import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.Commit;
@@ -108,7 +110,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                 .setOffset(offset)
                 .setLeaderEpoch(leaderEpoch)
                 .setMetadata(metadata)
-                .setCommitter(caller.subject().name().hashCode());
+                .setCommitter(Holder.key(caller.subject().name()));
     }
 
     private static CompletableFuture<?> store(
@@ -165,6 +167,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                         .sum();
         if (growth > 0) {
             boolean isBulky = growth > 2 * BYTES_OF_A_COMMIT * change.getCommitsCount();
+            int committer = change.getCommitsMap().values().iterator().next().getCommitter();
             Errors error = Errors.INVALID_COMMIT_OFFSET_SIZE;
             led.room()
                     .requireOwn(
@@ -175,10 +178,10 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
             led.room()
                     .requireStored(
                             led.store(),
-                            change.getCommitsMap().values().iterator().next().getCommitter(),
+                            Holder.of(committer, change.getName()),
                             change.getName(),
                             growth,
-                            GroupRoom.Claim.of(stored.getCommitsCount() > 0, isOfAMember, isBulky),
+                            stored.getCommitsCount() > 0 && !isBulky ? Claim.RUNNING : Claim.NEW,
                             error);
         }
     }

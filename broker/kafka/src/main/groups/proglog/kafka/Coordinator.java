@@ -85,7 +85,7 @@ final class Coordinator implements AutoCloseable {
             this.number = number;
             epochGroups =
                     kept.filter(one -> one.areOf(store, number))
-                            .orElseGet(() -> new EpochGroups(store, number, now));
+                            .orElseGet(() -> new EpochGroups(store, number, now, room));
             store.groups()
                     .forEach((name, group) -> {
                         if (group.getGeneration().getMembersCount() > 0
@@ -207,34 +207,7 @@ final class Coordinator implements AutoCloseable {
 
         /// Rejects the request unless the members of the group `name` may use `bytes` more.
         void requireRoom(String name, long bytes, boolean isOfAMember) {
-            Group stored = stored(name);
-            long own =
-                    findEpochGroup(name)
-                            .map(EpochGroup::bytes)
-                            .or(() ->
-                                    Optional.ofNullable(groups.get(name)).map(ConsumerGroup::bytes))
-                            .orElse(0L);
-            room.requireOwn(
-                    name,
-                    own + stored.getSerializedSize() + bytes,
-                    isOfAMember,
-                    Errors.GROUP_MAX_SIZE_REACHED);
-            room.requireMembers(
-                    groups.values().stream().mapToLong(ConsumerGroup::bytes).sum()
-                            + epochGroups.bytes()
-                            + bytes,
-                    stored.getCommitsCount() > 0,
-                    isOfAMember);
-            if (!isOfAMember && !store.groups().containsKey(name)) {
-                // Groups without commits have no committer, and expire within minutes.
-                room.requireStored(
-                        store,
-                        0,
-                        name,
-                        0,
-                        GroupRoom.Claim.JOIN,
-                        Errors.COORDINATOR_LOAD_IN_PROGRESS);
-            }
+            room.requireForMembers(this, name, bytes, isOfAMember);
         }
 
         /// The current epoch of the partition `id`.
@@ -278,6 +251,7 @@ final class Coordinator implements AutoCloseable {
             groups.entrySet()
                     .removeIf(one ->
                             one.getValue().isUnused() && !changing.containsKey(one.getKey()));
+            room.retain(name -> groups.containsKey(name) || epochGroups.inUse().containsKey(name));
         }
 
         /// Stores `change`, but a group that has changed since it was `seen` waits for the next
@@ -303,7 +277,8 @@ final class Coordinator implements AutoCloseable {
             if (generation == null) {
                 return CompletableFuture.completedFuture(true);
             }
-            return change(Group.newBuilder().setName(name).setGeneration(generation))
+            var held = generation.toBuilder().setHolder(room.holder(store, name).key());
+            return change(Group.newBuilder().setName(name).setGeneration(held))
                     .handleAsync(
                             (_, failure) -> saved(group, generation, failure == null),
                             Thread::startVirtualThread);

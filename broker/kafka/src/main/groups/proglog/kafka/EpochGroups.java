@@ -25,10 +25,12 @@ final class EpochGroups {
 
     private final GroupStore store;
     private final long term;
+    private final GroupRoom room;
     private final Map<String, EpochGroup> groups = new HashMap<>(); // those in use
     private final Map<String, CompletableFuture<?>> writing = new HashMap<>();
 
-    EpochGroups(GroupStore store, long term, long now) {
+    EpochGroups(GroupStore store, long term, long now, GroupRoom room) {
+        this.room = room;
         this.store = store;
         this.term = term;
         for (String name : store.groups().keySet()) {
@@ -104,7 +106,11 @@ final class EpochGroups {
     private CompletableFuture<?> write(Roster change) {
         try {
             return store.change(
-                    term, change.toBuilder().setMillis(System.currentTimeMillis()).build());
+                    term,
+                    change.toBuilder()
+                            .setMillis(System.currentTimeMillis())
+                            .setHolder(room.holder(store, change.getName()).key())
+                            .build());
         } catch (CommitLogException failure) {
             return CompletableFuture.failedFuture(failure);
         }

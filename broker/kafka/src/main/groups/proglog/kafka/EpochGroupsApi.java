@@ -101,10 +101,14 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
                     new Heartbeat(request, clientId, GroupsApi.host(caller), patterns.match());
             boolean mayRetry = attempt < MATCHING_ATTEMPTS;
             Optional<Outcome> outcome =
-                    coordinator.with(led ->
-                            mayRetry && patterns.areStale(led.topics())
-                                    ? Optional.empty()
-                                    : Optional.of(serve(led, heartbeat, mayMix)));
+                    coordinator.with(led -> {
+                        if (request.memberEpoch() == Heartbeat.JOINS) {
+                            led.room().joins(name, caller.subject().name());
+                        }
+                        return mayRetry && patterns.areStale(led.topics())
+                                ? Optional.empty()
+                                : Optional.of(serve(led, heartbeat, mayMix));
+                    });
             if (outcome.isPresent()) {
                 awaitStored(coordinator, name, outcome.get().group(), request.memberId());
                 return outcome.get().response();

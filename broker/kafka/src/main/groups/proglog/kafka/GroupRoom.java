@@ -2,109 +2,125 @@ package proglog.kafka;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.kafka.common.errors.ApiException;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.VisibleText;
-import proglog.consensus.Share;
 import proglog.named.GroupStore;
+import proglog.named.Holder;
+import proglog.named.Holdings;
+import proglog.named.Holdings.Claim;
+import proglog.named.v1.Group;
+import proglog.named.v1.Roster;
 
-/// Shares the coordinator's memory among the groups. Thread-safe.
+/// Shares the coordinator's memory among the principals of the groups. The lock of the
+/// [Coordinator] guards it.
 ///
 /// No commit is deleted before it expires, because nothing tells an abandoned group from one whose
-/// job runs once a week. Instead each principal has a [Share] of the memory, and each of its
-/// families of names a smaller one. So a program that makes up names is the only one to be
-/// rejected. Members and commits have separate budgets: an abandoned group takes no room from
-/// members, and replacing a commit takes no room at all.
+/// job runs once a week. So the [Holdings] only reject. Members and commits have separate limits:
+/// an abandoned group takes no room from members, and replacing a commit takes no room at all.
 final class GroupRoom {
 
-    private static final long STORED_BYTES = 4 * Limits.GROUPS_BYTES;
-    private static final Share OF_A_FAMILY = new Share(2);
-
     private final Crowding crowding = new Crowding();
+    private final Map<String, Holder> holders = new HashMap<>(); // of the groups in use
 
-    /// What asks for room. A principal first loses what is least likely to belong to a live
-    /// application.
-    enum Claim {
-        METADATA(4, "commits with longer metadata"),
-        NEW_WITHOUT_MEMBERS(5, "commits of new groups without members"),
-        NEW(6, "commits of new groups"),
-        JOIN(7, "new groups"),
-        ESTABLISHED(7, "commits for further partitions");
+    /// Counts the members of the group `name` for `principal`, one of whose consumers joins it.
+    void joins(String name, String principal) {
+        holders.put(name, Holder.of(principal, name));
+    }
 
-        private final int eighths;
-        private final String refused;
+    /// Whom the members of the group `name` count for. The group is stored with that holder's key.
+    Holder holder(GroupStore store, String name) {
+        return holders.computeIfAbsent(name, _ -> Holder.of(storedKey(store, name), name));
+    }
 
-        Claim(int eighths, String refused) {
-            this.eighths = eighths;
-            this.refused = refused;
-        }
+    private static int storedKey(GroupStore store, String name) {
+        Group none = Group.getDefaultInstance();
+        return store.roster(name)
+                .map(Roster::getHolder)
+                .orElseGet(
+                        () -> store.groups().getOrDefault(name, none).getGeneration().getHolder());
+    }
 
-        /// The claim of a commit.
-        static Claim of(boolean hasCommits, boolean isOfAMember, boolean isBulky) {
-            if (isBulky) {
-                return METADATA;
-            }
-            if (hasCommits) {
-                return ESTABLISHED;
-            }
-            return isOfAMember ? NEW : NEW_WITHOUT_MEMBERS;
-        }
+    /// Drops what it knows of the groups that are no longer `inUse`.
+    void retain(Predicate<String> inUse) {
+        holders.keySet().removeIf(inUse.negate());
     }
 
     /// The used fraction of each limit at which the first requests are rejected, by its name.
     static Map<String, Double> usage(Coordinator.Term led) {
-        Map<String, Long> members = new HashMap<>();
-        led.inUse().forEach((name, group) -> members.put(name, group.bytes()));
-        led.epochGroups().inUse().forEach((name, group) -> members.put(name, group.bytes()));
-        long all = members.values().stream().reduce(0L, Long::sum);
-        members.replaceAll((name, bytes) -> bytes + led.stored(name).getSerializedSize());
-        long largest = members.values().stream().reduce(0L, Math::max);
+        long largest =
+                members(led).entrySet().stream()
+                        .mapToLong(one ->
+                                one.getValue() + led.stored(one.getKey()).getSerializedSize())
+                        .reduce(0, Math::max);
         return Map.of(
-                "all_groups",
-                        led.store()
-                                .usage(
-                                        STORED_BYTES,
-                                        new Share(Claim.METADATA.eighths),
-                                        OF_A_FAMILY),
-                "group_members", (double) all / Limits.GROUPS_BYTES,
+                "all_groups", led.store().holdings().usage(Limits.GROUPS_BYTES),
+                "group_members", led.room().holdingsOfMembers(led).usage(Limits.MEMBERS_BYTES),
                 "one_group", (double) largest / Limits.GROUP_BYTES);
     }
 
-    /// Fails with `error` unless the group `name` of `committer` may take `growth` more bytes.
+    private static Map<String, Long> members(Coordinator.Term led) {
+        Map<String, Long> bytes = new HashMap<>();
+        led.inUse().forEach((name, group) -> bytes.put(name, group.bytes()));
+        led.epochGroups().inUse().forEach((name, group) -> bytes.put(name, group.bytes()));
+        return bytes;
+    }
+
+    private Holdings holdingsOfMembers(Coordinator.Term led) {
+        Holdings all = new Holdings();
+        members(led).forEach((name, bytes) -> all.add(holder(led.store(), name), bytes));
+        return all;
+    }
+
+    /// Rejects the request unless the members of the group `name` may use `bytes` more.
+    void requireForMembers(Coordinator.Term led, String name, long bytes, boolean isOfAMember) {
+        Group stored = led.stored(name);
+        long own =
+                led.findEpochGroup(name)
+                        .map(EpochGroup::bytes)
+                        .or(() ->
+                                Optional.ofNullable(led.inUse().get(name))
+                                        .map(ConsumerGroup::bytes))
+                        .orElse(0L);
+        requireOwn(
+                name,
+                own + stored.getSerializedSize() + bytes,
+                isOfAMember,
+                Errors.GROUP_MAX_SIZE_REACHED);
+        Holder holder = holder(led.store(), name);
+        Errors retried = Errors.COORDINATOR_LOAD_IN_PROGRESS;
+        long all =
+                led.inUse().values().stream().mapToLong(ConsumerGroup::bytes).sum()
+                        + led.epochGroups().bytes();
+        if (!Holdings.admitsAll(Limits.MEMBERS_BYTES, all + bytes)) {
+            Claim claim = isOfAMember || stored.getCommitsCount() > 0 ? Claim.RUNNING : Claim.NEW;
+            reject(
+                    holdingsOfMembers(led).obstacle(Limits.MEMBERS_BYTES, holder, bytes, claim),
+                    retried,
+                    "the members of consumer groups, so a member of '%s' must wait until others"
+                                    .formatted(VisibleText.line(name))
+                            + " leave or their sessions end");
+        }
+        if (!isOfAMember && !led.store().groups().containsKey(name)) {
+            requireStored(led.store(), holder, name, 0, Claim.NEW, retried);
+        }
+    }
+
+    /// Fails with `error` unless the group `name` of `holder` may store `growth` more bytes.
     void requireStored(
-            GroupStore store, int committer, String name, long growth, Claim claim, Errors error) {
-        long all = store.bytes();
-        long family = store.bytesOf(committer, name);
-        long own = store.bytesOf(committer);
-        if (claim != Claim.ESTABLISHED
-                && family + growth > OF_A_FAMILY.of(STORED_BYTES, all - family)) {
-            String names = VisibleText.line(Share.family(name));
-            throw rejection(error, "with names like '%s'".formatted(names), claim);
-        }
-        if (own + growth > new Share(claim.eighths).of(STORED_BYTES, all - own)) {
-            throw rejection(error, "of a principal", claim);
-        }
+            GroupStore store, Holder holder, String name, long growth, Claim claim, Errors error) {
+        reject(
+                store.holdings().obstacle(Limits.GROUPS_BYTES, holder, growth, claim),
+                error,
+                ("consumer groups, so '%s' cannot grow until others expire: reuse a group.id, or"
+                                + " delete abandoned groups with kafka-consumer-groups --delete")
+                        .formatted(VisibleText.line(name)));
     }
 
-    // The message is the same for each group of a family, so that the server log has it once.
-    private ApiException rejection(Errors error, String which, Claim claim) {
-        String reason =
-                ("the consumer groups %s take their share of the memory, so %s among them are"
-                                + " rejected until some expire: reuse a group.id, or delete"
-                                + " abandoned groups with kafka-consumer-groups --delete")
-                        .formatted(which, claim.refused);
-        return crowding.rejection(error, reason);
-    }
-
-    /// Fails unless the members of all groups may have `bytes` together. The client retries.
-    void requireMembers(long bytes, boolean hasCommits, boolean isOfAMember) {
-        long limit = (1 + (hasCommits ? 1 : 0) + (isOfAMember ? 1 : 0)) * Limits.GROUPS_BYTES;
-        if (bytes > limit) {
-            throw crowding.rejection(
-                    Errors.COORDINATOR_LOAD_IN_PROGRESS,
-                    ("the members of all consumer groups take %s bytes, so new ones must wait until"
-                                    + " others leave or their sessions end")
-                            .formatted(limit));
+    private void reject(Optional<String> obstacle, Errors error, String rest) {
+        if (obstacle.isPresent()) {
+            throw crowding.rejection(error, obstacle.get() + " of the memory for " + rest);
         }
     }
 

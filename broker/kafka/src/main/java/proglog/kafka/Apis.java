@@ -136,7 +136,7 @@ final class Apis {
     }
 
     double sessionUsage() {
-        return 1 - (double) sessions.room() / Limits.SESSION_PARTITIONS;
+        return sessions.usage();
     }
 
     PortMetrics metrics() {

@@ -188,6 +188,7 @@ final class ProduceApi {
             Deadline deadline = Deadline.after(timeout);
             try {
                 valid = recompression.map(Recompression::run).orElse(valid);
+                valid.countFor(principal());
                 share.shrink(2 * valid.size()); // as a command and as an entry
                 result.place().requireTurn(partition); // after the last wait
                 if (isTransactional) {
@@ -219,8 +220,12 @@ final class ProduceApi {
             if (sent.hasProducerId()) {
                 reject(
                         Errors.NOT_ENOUGH_REPLICAS,
-                        room.obstacleToProducer(state, partition, sent.producerId()));
+                        room.obstacleToProducer(state, partition, sent.producerId(), principal()));
             }
+        }
+
+        private String principal() {
+            return connection.caller().subject().name();
         }
 
         private void reject(Errors error, Optional<String> obstacle) {

@@ -59,8 +59,11 @@ final class Limits {
     /// Each for requests, their records, and responses, on all connections.
     static final long BUDGET_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 10, 64L << 20);
 
-    /// Of the members of all consumer groups, for a newcomer: [GroupRoom] gives others more.
-    static final long GROUPS_BYTES = 16 << 20;
+    /// Of all stored consumer groups. [GroupRoom] shares it, and the next one.
+    static final long GROUPS_BYTES = 64 << 20;
+
+    /// Of the members of all consumer groups.
+    static final long MEMBERS_BYTES = 48 << 20;
 
     static final long GROUP_BYTES = 2 << 20;
     static final int GROUP_NAME_CHARACTERS = 255;

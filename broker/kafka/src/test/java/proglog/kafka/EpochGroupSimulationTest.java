@@ -71,7 +71,7 @@ final class EpochGroupSimulationTest {
         private final Map<String, Integer> counts = new HashMap<>(Map.of("a", 4, "b", 3));
         private final List<Consumer> consumers = new ArrayList<>();
         private TopicLayout topics = Heartbeats.topics(counts);
-        private EpochGroups groups = new EpochGroups(log.store(), 1, 0);
+        private EpochGroups groups = new EpochGroups(log.store(), 1, 0, new GroupRoom());
         private long now;
         private int ids;
 
@@ -135,7 +135,7 @@ final class EpochGroupSimulationTest {
                 log.commit();
             }
             log.elect(true);
-            groups = new EpochGroups(log.store(), 1, now);
+            groups = new EpochGroups(log.store(), 1, now, new GroupRoom());
         }
 
         // Like a client, a consumer stops reading when one of its timeouts may have passed.

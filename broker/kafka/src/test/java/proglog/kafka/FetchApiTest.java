@@ -45,7 +45,7 @@ final class FetchApiTest {
     @AutoClose private static LoneBroker broker;
 
     private final MemoryPool memory = new MemoryPool(PLENTY);
-    private final FetchSessions sessions = new FetchSessions(2);
+    private final FetchSessions sessions = new FetchSessions(3); // a principal gets 2
     private final CompletableFuture<Thread> handler = new CompletableFuture<>();
 
     @AutoClose

@@ -1,56 +1,82 @@
 package proglog.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import java.util.function.IntFunction;
-import java.util.function.LongConsumer;
-import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import proglog.consensus.Share;
-import proglog.kafka.GroupRoom.Claim;
 import proglog.named.GroupStore;
+import proglog.named.Holder;
+import proglog.named.Holdings.Claim;
 import proglog.named.ScriptedGroups;
+import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
+import proglog.named.v1.Member;
 
 final class GroupRoomTest {
 
+    // It stands for thousands of usual groups.
     private static final ByteString MIB = ByteString.copyFrom(new byte[1 << 20]);
 
     private final ScriptedGroups log = new ScriptedGroups();
     private final GroupStore store = log.store();
-    private final GroupRoom room = new GroupRoom();
+    private Coordinator coordinator = newCoordinator();
 
-    private static void assertLimit(int multiple, LongConsumer require) {
-        require.accept(multiple * Limits.GROUPS_BYTES);
-        assertThatThrownBy(() -> require.accept(multiple * Limits.GROUPS_BYTES + 1))
-                .isInstanceOf(CoordinatorLoadInProgressException.class);
+    private Coordinator newCoordinator() {
+        return new Coordinator(
+                new GroupSource(
+                        () -> Optional.of(store),
+                        CatalogueState::getDefaultInstance,
+                        () -> {},
+                        Optional.empty()));
     }
 
-    // Stores about 1 MiB, which stands for thousands of usual groups.
-    private boolean commit(int committer, String name, Claim claim) {
-        Commit commit = Commit.newBuilder().setCommitter(committer).build();
+    private static boolean isAdmitted(Errors rejection, Runnable request) {
+        Errors error = KafkaErrors.ofGroup(request).error();
+        assertThat(error).isIn(Errors.NONE, rejection);
+        return error == Errors.NONE;
+    }
+
+    private boolean commit(String principal, String name, Claim claim) {
         Errors error = Errors.INVALID_COMMIT_OFFSET_SIZE;
-        if (KafkaErrors.ofGroup(
-                        () -> room.requireStored(store, committer, name, MIB.size(), claim, error))
-                .is(error)) {
-            return false;
-        }
-        Group.Builder group = Group.newBuilder().setName(name).putCommits(7, commit);
-        group.getGenerationBuilder().addMembersBuilder().setSubscription(MIB);
-        var _ = store.change(1, group.build());
-        log.commit();
-        return true;
+        Holder holder = Holder.of(principal, name);
+        return isAdmitted(
+                error,
+                () -> {
+                    new GroupRoom().requireStored(store, holder, name, MIB.size(), claim, error);
+                    Commit commit = Commit.newBuilder().setCommitter(holder.key()).build();
+                    Group.Builder group = Group.newBuilder().setName(name).putCommits(7, commit);
+                    group.getGenerationBuilder().addMembersBuilder().setSubscription(MIB);
+                    var _ = store.change(1, group.build());
+                    log.commit();
+                });
     }
 
-    private int flood(int committer, IntFunction<String> names, Claim claim) {
+    private boolean join(String principal, String name) {
+        var request = new JoinGroupRequestData().setGroupId(name).setProtocolType("jobs");
+        request.protocols()
+                .add(new JoinGroupRequestProtocol().setName("any").setMetadata(MIB.toByteArray()));
+        Member member =
+                Member.newBuilder().setSessionMillis(600_000).setRebalanceMillis(600_000).build();
+        return isAdmitted(
+                Errors.COORDINATOR_LOAD_IN_PROGRESS,
+                () -> {
+                    var _ =
+                            coordinator.with(led -> {
+                                led.room().joins(name, principal);
+                                return GroupsApi.join(led, request, (short) 3, member);
+                            });
+                });
+    }
+
+    private static int flood(IntPredicate isAdmitted) {
         int groups = 0;
-        while (commit(committer, names.apply(groups), claim)) {
+        while (isAdmitted.test(groups)) {
             groups++;
         }
         return groups;
@@ -58,43 +84,40 @@ final class GroupRoomTest {
 
     @Test
     void aProgramThatMakesUpNamesIsTheOnlyOneToBeRejectedUntilItsGroupsGo() {
-        assertThat(flood(1, i -> "job-" + i, Claim.NEW)).isEqualTo(15);
-        assertThat(store.usage(64 << 20, new Share(4), new Share(2))).isBetween(0.9, 1.0);
-        assertThat(flood(1, i -> "other-job-" + i, Claim.NEW)).isEqualTo(12);
+        assertThat(flood(i -> commit("sink", "job-" + i, Claim.NEW))).isEqualTo(47);
 
-        assertThat(commit(1, "billing", Claim.NEW_WITHOUT_MEMBERS)).isTrue();
-        assertThat(commit(2, "job-100", Claim.METADATA)).as("another principal").isTrue();
-        assertThat(commit(1, "job-0", Claim.ESTABLISHED)).isTrue();
-        assertThat(commit(1, "job-101", Claim.NEW)).isFalse();
+        assertThat(commit("sink", "billing", Claim.NEW)).isTrue();
+        assertThat(commit("other", "job-100", Claim.NEW)).as("another principal").isTrue();
+        assertThat(commit("sink", "job-0", Claim.RUNNING)).isTrue();
+        assertThat(commit("sink", "job-101", Claim.NEW)).isFalse();
 
-        for (int i = 0; i < 15; i++) {
-            var _ =
-                    store.change(
-                            1, Group.newBuilder().setName("job-" + i).setIsDeleted(true).build());
-        }
+        var _ = store.change(1, Group.newBuilder().setName("job-0").setIsDeleted(true).build());
+        var _ = store.change(1, Group.newBuilder().setName("job-1").setIsDeleted(true).build());
         log.commit();
-        assertThat(store.bytesOf(1, "job-101")).isZero();
-        assertThat(commit(1, "job-101", Claim.NEW)).isTrue();
+        assertThat(commit("sink", "job-101", Claim.NEW)).isTrue();
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "true, true, true, 31",
-        "false, false, false, 39",
-        "false, true, false, 47",
-        "true, false, false, 55"
-    })
-    void aPrincipalLosesItsEstablishedGroupsLastAndLeavesRoomWhateverItsNames(
-            boolean hasCommits, boolean isMember, boolean isBulky, int groups) {
-        Claim claim = Claim.of(hasCommits, isMember, isBulky);
+    @Test
+    void theMembersOfOnePrincipalKeepNoOtherPrincipalsMemberOut() {
+        assertThat(flood(i -> join("sink", "g".repeat(i + 1)))).isEqualTo(41);
 
-        assertThat(flood(1, i -> "g".repeat(i + 1), claim)).isEqualTo(groups);
-        assertThat(commit(2, "billing", Claim.METADATA)).isTrue();
+        assertThat(join("billing", "orders")).isTrue();
+        assertThat(coordinator.with(GroupRoom::usage).get("group_members")).isBetween(0.99, 1.01);
     }
 
-    @ParameterizedTest
-    @CsvSource({"false, false, 1", "true, false, 2", "true, true, 3"})
-    void rejectsTheirMembersLast(boolean hasCommits, boolean isMember, int multiple) {
-        assertLimit(multiple, bytes -> room.requireMembers(bytes, hasCommits, isMember));
+    @Test
+    void theNextCoordinatorKnowsWhomTheMembersCountFor() {
+        assertThat(join("sink", "job")).isTrue();
+        ConsumerGroup group = coordinator.with(led -> led.open("job"));
+        group.tick(Long.MAX_VALUE / 4); // which ends the rebalance
+        group.tick(Long.MAX_VALUE / 2); // and the session
+        coordinator.tick();
+        log.commit();
+
+        coordinator = newCoordinator();
+
+        assertThat(store.bytesOf(Holder.key("sink"))).isEqualTo(store.bytes()).isPositive();
+        assertThat(coordinator.with(led -> led.room().holder(store, "job")).key())
+                .isEqualTo(Holder.key("sink"));
     }
 }

@@ -97,6 +97,12 @@ final class LateRequestsTest {
         clients.forEach(EmbeddedClient::close);
     }
 
+    @Test
+    void theIdCountsForThePrincipalOfItsProducer() {
+        assertThat(broker.topics().transactions().describe(id, LoneBroker.deadline()))
+                .hasValueSatisfying(state -> assertThat(state.getPrincipal()).isEqualTo("test"));
+    }
+
     private static Apis newApis() {
         return new Apis(
                 broker.topics(),

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -35,8 +36,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
+import proglog.named.ActiveProducer;
+import proglog.named.LaterRoom;
 import proglog.named.Partition;
 import proglog.security.Action;
+import proglog.security.Subject;
 
 @Tag("seconds")
 final class ProduceApiTest {
@@ -149,6 +153,48 @@ final class ProduceApiTest {
         assertThat(produce(first.apply(0)).baseOffset()).as("a retry").isZero();
         assertThat(busy.offsets().next()).isEqualTo(600);
         assertThat(error(produce(order(newProducer(Action.PRODUCE), 0, 0)))).isEqualTo(Errors.NONE);
+        Caller sink = EmbeddedClient.caller(Action.PRODUCE);
+        Caller billing = new Caller(new Subject("billing"), sink.address(), Optional.empty());
+        try (var other = new EmbeddedClient(billing, this::handle)) {
+            other.send(first.apply(601), VERSION);
+            assertThat(results(other)).map(ProduceApiTest::error).containsExactly(Errors.NONE);
+        }
+    }
+
+    @Test
+    void onlyThePrincipalThatHoldsTheMostLosesItsIdleProducers() {
+        Partition shared = broker.create("shared", Map.of());
+        IntFunction<ProduceRequestData> first =
+                id ->
+                        request(
+                                MemoryRecords.withIdempotentRecords(
+                                        Compression.NONE, id, (short) 0, 0, KEYLESS),
+                                "shared");
+        Caller sink = EmbeddedClient.caller(Action.PRODUCE);
+        Caller billing = new Caller(new Subject("billing"), sink.address(), Optional.empty());
+        try (var other = new EmbeddedClient(billing, this::handle)) {
+            other.send(first.apply(0), VERSION);
+            var _ = results(other);
+        }
+        IntStream.rangeClosed(1, 800).forEach(id -> client.send(first.apply(id), VERSION));
+        IntStream.rangeClosed(1, 800).forEach(_ -> results(client));
+
+        assertThat(
+                        LaterRoom.of(broker.topics(), 60_000)
+                                .obstacleToProducer(
+                                        broker.topics().partition("shared", 0).orElseThrow(),
+                                        shared,
+                                        801,
+                                        sink.subject().name()))
+                .get()
+                .asString()
+                .startsWith("the principal 'produce' has used up its share");
+
+        LoneBroker.await(() -> shared.producers().size() == 601);
+        assertThat(shared.producers())
+                .map(ActiveProducer::id)
+                .contains(0L, 201L)
+                .doesNotContain(200L);
     }
 
     @Test

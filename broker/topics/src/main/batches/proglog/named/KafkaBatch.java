@@ -118,6 +118,11 @@ public final class KafkaBatch {
         new KafkaHeader(bytes).setAppendTime(millis);
     }
 
+    /// Counts the memory in which replicas remember this batch in the share of `principal`.
+    public void countFor(String principal) {
+        new KafkaHeader(bytes).setHolder(Holder.key(principal));
+    }
+
     /// The maximum memory that the result of [#toBatch] takes.
     public long size() {
         return isStoredAsSent ? bytes.remaining() : weight;

@@ -16,11 +16,15 @@ import proglog.named.v1.ProducerEpoch;
 ///   12 leader epoch   23 last offset delta     51 producer's epoch
 ///   16 magic: 2       27 base timestamp        53 sequence
 /// ```
+///
+/// A fetch sets the base offset. So a stored batch has 0 in its first half, by which it differs
+/// from an envelope, and its [#holder] in the second.
 record KafkaHeader(ByteBuffer batch) {
 
     static final int BYTES = 61;
     static final long NO_TIMESTAMP = -1;
 
+    private static final int HOLDER = 4;
     private static final int CRC = 17;
     private static final int ATTRIBUTES = 21;
     private static final int BASE_TIMESTAMP = 27;
@@ -38,6 +42,15 @@ record KafkaHeader(ByteBuffer batch) {
         return value.length() > BYTES && value.byteAt(0) == 0
                 ? Optional.of(new KafkaHeader(value.asByteBuffer()))
                 : Optional.empty();
+    }
+
+    /// The [Holder#key] of the principal that has sent it; 0 if an earlier version has stored it.
+    int holder() {
+        return batch.getInt(HOLDER);
+    }
+
+    void setHolder(int key) {
+        batch.putInt(HOLDER, key);
     }
 
     int count() {

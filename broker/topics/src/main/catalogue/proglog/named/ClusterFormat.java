@@ -48,6 +48,9 @@ final class ClusterFormat {
     /// A rule's host may be a network. A node of the format before ignores such a rule.
     static final int NETWORKS = ALLOCATED_IDS;
 
+    /// A saved position names its holder, and an eviction of idempotent producers its principal.
+    static final int SHARES = ALLOCATED_IDS;
+
     /// The newest format that this node reads.
     static final int OWN = ALLOCATED_IDS;
 

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import proglog.Deadline;
-import proglog.consensus.Share;
+import proglog.named.Holdings.Claim;
 import proglog.named.v1.GroupEntry;
 import proglog.named.v1.Registry;
 
@@ -14,60 +14,59 @@ record GroupEntries(RegistryEditor registry) {
 
     static final int MAX_GROUPS = 5000;
 
-    private static final Share FAMILY = new Share(6);
-
     /// Returns `all` after `change` has edited the chosen settings of `group`. Unless it
     /// `onlyChecks`, it first makes the cluster use the format for that.
     Registry configured(
-            Registry all, String group, Consumer<Map<String, String>> change, boolean onlyChecks) {
-        Registry after = changed(all, group, change);
+            Registry all,
+            String group,
+            String principal,
+            Consumer<Map<String, String>> change,
+            boolean onlyChecks) {
+        Registry after = changed(all, group, principal, change);
         if (!onlyChecks && after.containsGroups(group)) {
             registry.use(ClusterFormat.GROUP_SETTINGS, "the settings of a group", Deadline.never());
         }
         return after;
     }
 
-    static Registry changed(Registry all, String group, Consumer<Map<String, String>> change) {
-        Map<String, String> chosen =
-                new HashMap<>(
-                        all.getGroupsOrDefault(group, GroupEntry.getDefaultInstance())
-                                .getSettingsMap());
+    static Registry changed(
+            Registry all, String group, String principal, Consumer<Map<String, String>> change) {
+        GroupEntry.Builder entry =
+                all.getGroupsOrDefault(group, GroupEntry.getDefaultInstance()).toBuilder();
+        Map<String, String> chosen = new HashMap<>(entry.getSettingsMap());
         change.accept(chosen);
         if (chosen.isEmpty()) {
             return all.toBuilder().removeGroups(group).build();
         }
         if (!all.containsGroups(group)) {
-            requireRoom(all, Share.family(group));
+            requireRoom(all, Holder.of(principal, group));
+            entry.setHolder(Holder.key(principal));
         }
         return all.toBuilder()
-                .putGroups(group, GroupEntry.newBuilder().putAllSettings(chosen).build())
+                .putGroups(group, entry.clearSettings().putAllSettings(chosen).build())
                 .build();
     }
 
-    /// The used fraction of the fullest family's share, or of the whole limit.
+    /// The used fraction of the share that is the first to reject.
     static double usage(Registry all) {
-        Map<String, Integer> families = new HashMap<>();
-        all.getGroupsMap()
-                .keySet()
-                .forEach(group -> families.merge(Share.family(group), 1, Integer::sum));
-        return families.values().stream()
-                .mapToDouble(own -> FAMILY.usage(own, MAX_GROUPS, all.getGroupsCount()))
-                .reduce((double) all.getGroupsCount() / MAX_GROUPS, Math::max);
+        return holdings(all).usage(MAX_GROUPS);
     }
 
-    private static void requireRoom(Registry all, String family) {
-        long own =
-                all.getGroupsMap().keySet().stream()
-                        .map(Share::family)
-                        .filter(family::equals)
-                        .count();
-        long others = all.getGroupsCount() - own;
-        if (all.getGroupsCount() >= MAX_GROUPS
-                || own >= Math.max(1, FAMILY.of(MAX_GROUPS, others))) {
-            throw Rejection.failedPrecondition(
-                    ("%s groups named like '%s' and %s others have settings, which is the limit:"
-                         + " delete those of abandoned groups with kafka-configs --delete-config")
-                            .formatted(own, family, others));
-        }
+    private static Holdings holdings(Registry all) {
+        Holdings holdings = new Holdings();
+        all.getGroupsMap()
+                .forEach((group, entry) -> holdings.add(Holder.of(entry.getHolder(), group), 1));
+        return holdings;
+    }
+
+    private static void requireRoom(Registry all, Holder holder) {
+        holdings(all)
+                .obstacle(MAX_GROUPS, holder, 1, Claim.NEW)
+                .ifPresent(obstacle -> {
+                    throw Rejection.failedPrecondition(
+                            ("%s of the %s groups that may have settings: delete those of abandoned"
+                                            + " groups with kafka-configs --delete-config")
+                                    .formatted(obstacle, MAX_GROUPS));
+                });
     }
 }

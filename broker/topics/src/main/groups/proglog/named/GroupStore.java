@@ -83,24 +83,27 @@ public final class GroupStore {
 
     /// About how much memory all groups take.
     public long bytes() {
-        return state.bytes + state.rosters.bytes();
+        return holdings().total();
     }
 
-    /// The part of [#bytes] that the groups of a committer take, without members of KIP-848.
+    /// Who holds those [#bytes].
+    public Holdings holdings() {
+        return state.holdings;
+    }
+
+    /// The part of [#bytes] that the groups of a committer take.
     public long bytesOf(int committer) {
-        return state.owners.bytesOf(committer);
+        return holdings().of(committer);
     }
 
     /// The part of that for the groups whose names are of the same family as `name`.
     public long bytesOf(int committer, String name) {
-        return state.owners.bytesOf(committer, name);
+        return holdings().ofFamily(Holder.of(committer, name));
     }
 
-    /// The used fraction of the fullest share of `limit`, among all committers and their families.
+    /// The used fraction of the fullest share of `limit` that the largest committer has.
     public double usage(long limit, Share ofCommitter, Share ofFamily) {
-        return Math.max(
-                ofCommitter.usage(state.owners.largestOwner(), limit, bytes()),
-                ofFamily.usage(state.owners.largestFamily(), limit, bytes()));
+        return holdings().usage(limit, ofCommitter, ofFamily);
     }
 
     /// Replicates `change` as [Consensus#propose] does.
@@ -267,9 +270,8 @@ public final class GroupStore {
 
         private final Map<String, byte[]> groups = new ConcurrentHashMap<>();
         private final Map<Long, Set<String>> committers = new ConcurrentHashMap<>(); // by partition
-        private final Rosters rosters = new Rosters();
-        private final GroupOwners owners = new GroupOwners();
-        private volatile long bytes; // written by the thread that applies
+        private final Holdings holdings = new Holdings();
+        private final Rosters rosters = new Rosters(holdings);
 
         private static Group decode(byte[] group) {
             return decode(ByteBuffer.wrap(group));
@@ -342,23 +344,29 @@ public final class GroupStore {
                         partitionId,
                         (_, names) -> names.remove(name) && names.isEmpty() ? null : names);
             }
-            before.ifPresent(group -> owners.count(group, -bytes(before)));
-            after.ifPresent(group -> owners.count(group, bytes(after)));
-            long total = bytes + bytes(after) - bytes(before);
-            bytes = total;
+            after.ifPresent(group -> holdings.add(holder(group), bytes(group)));
+            before.ifPresent(group -> holdings.add(holder(group), -bytes(group)));
+        }
+
+        // The committer in the partition with the lowest id, or else who has last joined.
+        private static Holder holder(Group group) {
+            int key =
+                    group.getCommitsMap().entrySet().stream()
+                            .min(Map.Entry.comparingByKey())
+                            .map(first -> first.getValue().getCommitter())
+                            .orElse(group.getGeneration().getHolder());
+            return Holder.of(key, group.getName());
         }
 
         private static Set<Long> partitions(Optional<Group> group) {
             return group.map(one -> one.getCommitsMap().keySet()).orElse(Set.of());
         }
 
-        private static long bytes(Optional<Group> group) {
-            return group.map(one ->
-                            BYTES_OF_A_GROUP
-                                    + one.getName().length()
-                                    + one.getSerializedSize()
-                                    + one.getCommitsCount() * BYTES_OF_A_COMMIT)
-                    .orElse(0);
+        private static long bytes(Group group) {
+            return BYTES_OF_A_GROUP
+                    + (long) group.getName().length()
+                    + group.getSerializedSize()
+                    + (long) group.getCommitsCount() * BYTES_OF_A_COMMIT;
         }
 
         byte[] snapshot() throws IOException {
@@ -374,11 +382,12 @@ public final class GroupStore {
             return all;
         }
 
+        /// Also deletes the rosters, which are restored after it.
         void restore(byte[] all) throws IOException {
             groups.clear();
             committers.clear();
-            owners.clear();
-            bytes = 0;
+            rosters.restore(new byte[0]);
+            holdings.clear();
             InputStream in = new ByteArrayInputStream(all);
             while (in.available() > 0) {
                 Group group = Group.parseDelimitedFrom(in);

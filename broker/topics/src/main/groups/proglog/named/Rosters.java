@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,14 +47,15 @@ final class Rosters {
     }
 
     private final Map<String, Stored> byName = new ConcurrentHashMap<>();
-    private volatile long bytes;
+    private final Holdings holdings;
+
+    /// @param holdings count the memory of each roster
+    Rosters(Holdings holdings) {
+        this.holdings = holdings;
+    }
 
     Optional<Roster> find(String name) {
         return Optional.ofNullable(byName.get(name)).map(Stored::decode);
-    }
-
-    long bytes() {
-        return bytes;
     }
 
     void apply(Roster change) {
@@ -66,16 +68,19 @@ final class Rosters {
         Stored after =
                 new Stored(change.toBuilder().clearMembers().clearRemoved().build(), members);
         byName.put(change.getName(), after);
-        count(after.bytes() - (before == null ? 0 : before.bytes()));
+        count(after, 1);
+        if (before != null) {
+            count(before, -1);
+        }
     }
 
     void remove(String name) {
-        Optional.ofNullable(byName.remove(name)).ifPresent(removed -> count(-removed.bytes()));
+        Optional.ofNullable(byName.remove(name)).ifPresent(removed -> count(removed, -1));
     }
 
-    private void count(long growth) {
-        long total = bytes + growth;
-        bytes = total;
+    private void count(Stored roster, int sign) {
+        Roster head = roster.head();
+        holdings.add(Holder.of(head.getHolder(), head.getName()), sign * roster.bytes());
     }
 
     byte[] snapshot() throws IOException {
@@ -87,8 +92,7 @@ final class Rosters {
     }
 
     void restore(byte[] all) throws IOException {
-        byName.clear();
-        bytes = 0;
+        List.copyOf(byName.keySet()).forEach(this::remove);
         InputStream in = new ByteArrayInputStream(all);
         while (in.available() > 0) {
             apply(Roster.parseDelimitedFrom(in));

@@ -154,7 +154,8 @@ public final class NamedLogs implements AutoCloseable {
         Reconciler reconciler = parts.add(new Reconciler(node, replaceAfter), Reconciler::close);
         Routes started = new Routes(node, reconciler);
         routes = Optional.of(started);
-        DefaultLogService positions = new DefaultLogService(defaultLog, nodes);
+        DefaultLogService positions =
+                new DefaultLogService(defaultLog, new PositionRoom(node.registry()), nodes);
         cluster = Optional.of(positions);
         nodes.serve(new NodesService(started, positions));
         readiness = Optional.of(new Readiness(node, reconciler));

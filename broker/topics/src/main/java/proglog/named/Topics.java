@@ -353,7 +353,7 @@ public final class Topics {
     public long producerBytes() {
         long now = System.currentTimeMillis();
         return routes.reconciler().replicas().stream()
-                .mapToLong(replica -> replica.partition().producerBytes(now))
+                .mapToLong(replica -> replica.partition().producerHoldings(now).total())
                 .sum();
     }
 

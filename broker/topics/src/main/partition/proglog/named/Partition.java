@@ -311,8 +311,8 @@ public final class Partition implements CommitLog {
     }
 
     /// The memory in which the replica remembers producers at the time `millis`.
-    long producerBytes(long millis) {
-        return state.sequences().bytes(millis);
+    Holdings producerHoldings(long millis) {
+        return state.sequences().holdings(millis);
     }
 
     /// Whether this replica leads its Raft group.

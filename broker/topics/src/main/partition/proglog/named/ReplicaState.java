@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -207,8 +208,8 @@ final class ReplicaState implements LogExtension {
     }
 
     /// What a leader that lacks room for idempotent producers may evict at `millis`.
-    Optional<Eviction> eviction(long millis) {
-        return sequences.eviction(millis, inTransactions());
+    Optional<Eviction> eviction(long millis, OptionalInt key) {
+        return sequences.eviction(millis, key, inTransactions());
     }
 
     // No retry may duplicate a record of an open transaction, however long that lasts.
@@ -235,7 +236,8 @@ final class ReplicaState implements LogExtension {
         if (BatchHeader.Codec.read(batch.first()) instanceof Stamp stamp) {
             latest = stamp.latest();
             if (stamp.producer() >= 0) {
-                sequences.applied(stamp, offsets, batch.timeMillis());
+                int holder = KafkaHeader.in(batch.first()).map(KafkaHeader::holder).orElse(0);
+                sequences.applied(stamp, offsets, batch.timeMillis(), holder);
             }
         }
         if (batch.isPacked()) {

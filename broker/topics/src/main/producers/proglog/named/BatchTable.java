@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /// in a hash table with linear probing. That takes 43 to 64 bytes for each.
 ///
 /// ```text
-///   slot: | producer: 8 | offset: 8 | sequence: 4 | count: 4 | hour: 4 | epoch: 4 |
+///   slot: | producer: 8 | offset: 8 | sequence: 4 | count: 4 | hour: 4 | key: 2 | epoch: 2 |
 /// ```
 final class BatchTable {
 
@@ -29,6 +29,9 @@ final class BatchTable {
     /// The hour of a batch whose time is not known. It counts from the next append.
     static final int UNDATED = 0;
 
+    /// The most memory that a remembered batch takes.
+    static final long BYTES_OF_A_BATCH = 64;
+
     private static final int KEPT_HOURS = 24; // Kafka's producer.id.expiration.ms
     private static final int WIDTH = 4; // longs
     private static final int MIN_SLOTS = 16;
@@ -36,11 +39,31 @@ final class BatchTable {
     // Clients choose their ids, and must not be able to choose their slots.
     private final long seed = ThreadLocalRandom.current().nextLong();
     private long[] slots = new long[MIN_SLOTS * WIDTH];
+    private final Holdings holdings = new Holdings();
     private int size;
     private int oldestHour = Integer.MAX_VALUE; // no batch is older
 
     /// A stored batch of `count` records, one or more, from `offset` on.
-    record Row(long producer, short epoch, int sequence, int count, long offset, int hour) {}
+    ///
+    /// @param key see [BatchTable#key]
+    record Row(
+            long producer, short epoch, int sequence, int count, long offset, int hour, int key) {
+
+        Row datedAt(int newHour) {
+            return new Row(producer, epoch, sequence, count, offset, newHour, key);
+        }
+    }
+
+    /// A [Holder#key], shortened to the 16 bits of a slot that earlier versions ignore.
+    static int key(int ofHolder) {
+        return (ofHolder ^ (ofHolder >>> Short.SIZE)) & 0xFFFF;
+    }
+
+    /// The memory of the batches by their [#key]s. Any thread may read it, but a rebuild counts
+    /// from 0.
+    Holdings holdings() {
+        return holdings;
+    }
 
     /// The hour of a time in milliseconds since 1970.
     static int hour(long millis) {
@@ -70,10 +93,20 @@ final class BatchTable {
                 oldest = oldest < 0 || slots[at + 1] < slots[oldest + 1] ? at : oldest;
             }
         }
+        if (own < BATCHES) {
+            count(batch.key(), 1);
+        } else if (keyAt(slots, oldest) != batch.key()) {
+            count(batch.key(), 1);
+            count(keyAt(slots, oldest), -1);
+        }
         put(own < BATCHES ? at : oldest, batch);
         if (own < BATCHES && ++size > slots.length / WIDTH / 4 * 3) {
             rebuild(size, this::add);
         }
+    }
+
+    private void count(int key, int batches) {
+        holdings.add(new Holder(key, "", ""), batches * BYTES_OF_A_BATCH);
     }
 
     /// Whether [#expire] has work to do in `hour`.
@@ -95,14 +128,7 @@ final class BatchTable {
                 kept,
                 row -> {
                     if (row.hour() == UNDATED) {
-                        add(
-                                new Row(
-                                        row.producer,
-                                        row.epoch,
-                                        row.sequence,
-                                        row.count,
-                                        row.offset,
-                                        hour));
+                        add(row.datedAt(hour));
                     } else if (row.hour() >= hour - KEPT_HOURS) {
                         add(row);
                     } else {
@@ -176,6 +202,7 @@ final class BatchTable {
         long[] former = slots;
         slots = new long[Math.max(MIN_SLOTS, 2 * expected) * WIDTH];
         size = 0;
+        holdings.clear();
         oldestHour = Integer.MAX_VALUE;
         for (int at = 0; at < former.length; at += WIDTH) {
             if (isTaken(former, at)) {
@@ -208,7 +235,10 @@ final class BatchTable {
         slots[at] = batch.producer();
         slots[at + 1] = batch.offset();
         slots[at + 2] = (long) batch.sequence() << Integer.SIZE | batch.count();
-        slots[at + 3] = (long) batch.hour() << Integer.SIZE | Short.toUnsignedLong(batch.epoch());
+        slots[at + 3] =
+                (long) batch.hour() << Integer.SIZE
+                        | (long) batch.key() << Short.SIZE
+                        | Short.toUnsignedLong(batch.epoch());
         oldestHour = Math.min(oldestHour, batch.hour());
     }
 
@@ -219,6 +249,11 @@ final class BatchTable {
                 (int) (slots[at + 2] >> Integer.SIZE),
                 (int) slots[at + 2],
                 slots[at + 1],
-                (int) (slots[at + 3] >> Integer.SIZE));
+                (int) (slots[at + 3] >> Integer.SIZE),
+                keyAt(slots, at));
+    }
+
+    private static int keyAt(long[] slots, int at) {
+        return (int) slots[at + 3] >>> Short.SIZE;
     }
 }

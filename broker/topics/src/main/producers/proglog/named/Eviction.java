@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import proglog.Bytes;
@@ -15,27 +16,34 @@ import proglog.named.BatchTable.Row;
 /// most likely ended, and none goes within [#LEAST_AGE].
 ///
 /// ```text
-///   | kind: 1 | below: 8 | takes all: 1 |
+///   | kind: 1 | below: 8 | takes all: 1 | key: 2, since format 8 |
 /// ```
 ///
 /// @param below the batches from this offset on stay
 /// @param takesAll whether the batches of long-lived producers go, too
-record Eviction(long below, boolean takesAll) {
+/// @param key the [BatchTable#key] of the one principal whose batches go; empty for all principals
+record Eviction(long below, boolean takesAll, OptionalInt key) {
+
+    /// An eviction takes up to one of so many parts of the principal's batches.
+    static final int PARTS = 4;
 
     /// Twice the longest default of a client's delivery timeout, which is librdkafka's.
     static final Duration LEAST_AGE = Duration.ofMinutes(10);
 
-    /// The eviction of up to a quarter of `table`, from the batches that are `old` enough. Those of
-    /// long-lived producers stay, unless the other batches are fewer than that quarter.
-    static Optional<Eviction> of(BatchTable table, Predicate<Row> old) {
-        int wanted = Math.max(1, table.size() / 4);
-        boolean takesAll = offsets(table, Eviction::isShortLived).length < wanted;
-        long[] offsets = offsets(table, old.and(new Eviction(Long.MAX_VALUE, takesAll)::takes));
+    /// The eviction of a part of the batches of `key`, from those that are `old` enough. Those of
+    /// long-lived producers stay, unless the other batches are fewer than that part.
+    static Optional<Eviction> of(BatchTable table, OptionalInt key, Predicate<Row> old) {
+        Eviction all = new Eviction(Long.MAX_VALUE, true, key);
+        Eviction shortLived = new Eviction(Long.MAX_VALUE, false, key);
+        int wanted = Math.max(1, offsets(table, all::takes).length / PARTS);
+        boolean takesAll = offsets(table, shortLived::takes).length < wanted;
+        long[] offsets = offsets(table, old.and((takesAll ? all : shortLived)::takes));
         Arrays.sort(offsets);
         return offsets.length == 0
                 ? Optional.empty()
                 : Optional.of(
-                        new Eviction(offsets[Math.min(wanted, offsets.length) - 1] + 1, takesAll));
+                        new Eviction(
+                                offsets[Math.min(wanted, offsets.length) - 1] + 1, takesAll, key));
     }
 
     private static long[] offsets(BatchTable table, Predicate<Row> wanted) {
@@ -56,17 +64,23 @@ record Eviction(long below, boolean takesAll) {
 
     /// If this takes a batch, it takes the earlier ones of its producer, so no sequence has a gap.
     boolean takes(Row batch) {
-        return batch.offset() < below && (takesAll || isShortLived(batch));
+        return batch.offset() < below
+                && key.orElse(batch.key()) == batch.key()
+                && (takesAll || isShortLived(batch));
     }
 
     Bytes encode() {
-        ByteBuffer content = ByteBuffer.allocate(Long.BYTES + 1);
-        return CommandKind.command(
-                CommandKind.EVICTION,
-                content.putLong(below).put((byte) (takesAll ? 1 : 0)).array());
+        ByteBuffer content =
+                ByteBuffer.allocate(Long.BYTES + 1 + (key.isPresent() ? Character.BYTES : 0));
+        content.putLong(below).put((byte) (takesAll ? 1 : 0));
+        key.ifPresent(one -> content.putChar((char) one));
+        return CommandKind.command(CommandKind.EVICTION, content.array());
     }
 
     static Eviction decode(ByteBuffer content) {
-        return new Eviction(content.getLong(), content.get() != 0);
+        return new Eviction(
+                content.getLong(),
+                content.get() != 0,
+                content.hasRemaining() ? OptionalInt.of(content.getChar()) : OptionalInt.empty());
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,8 +48,8 @@ final class Sequences {
     /// Once this many batches are remembered, a new producer must wait.
     static final int MAX_BATCHES = 500_000;
 
-    /// The most memory that a remembered batch takes.
-    static final long BYTES_OF_A_BATCH = 64;
+    /// The memory of those batches, which the principals of the producers share.
+    static final long MAX_BYTES = MAX_BATCHES * BatchTable.BYTES_OF_A_BATCH;
 
     private static final Logger logger = LoggerFactory.getLogger(Sequences.class);
 
@@ -231,7 +232,9 @@ final class Sequences {
     }
 
     /// Records a batch that is committed, and was appended at `millis`.
-    synchronized void applied(Stamp stamp, OffsetRange offsets, long millis) {
+    ///
+    /// @param holder the [Holder#key] of its principal
+    synchronized void applied(Stamp stamp, OffsetRange offsets, long millis, int holder) {
         Row row =
                 new Row(
                         stamp.producer(),
@@ -239,7 +242,8 @@ final class Sequences {
                         stamp.sequence(),
                         (int) offsets.size(),
                         offsets.first(),
-                        BatchTable.hour(millis));
+                        BatchTable.hour(millis),
+                        BatchTable.key(holder));
         withdraw(stamp.producer(), stored(row)::repeats);
         applied.add(row);
         if (endsByMinute.put(TimeUnit.MILLISECONDS.toMinutes(millis), offsets.next()) == null
@@ -249,13 +253,14 @@ final class Sequences {
     }
 
     /// What a leader that lacks room may evict at `millis`. The `spared` producers stay.
-    synchronized Optional<Eviction> eviction(long millis, Set<Long> spared) {
+    synchronized Optional<Eviction> eviction(long millis, OptionalInt key, Set<Long> spared) {
         long before = millis - Eviction.LEAST_AGE.toMillis();
         var known = endsByMinute.lowerEntry(TimeUnit.MILLISECONDS.toMinutes(before));
         long end = known == null ? 0 : known.getValue();
         int hour = BatchTable.hour(before);
         return Eviction.of(
                 applied,
+                key,
                 row ->
                         (row.offset() < end
                                         || (row.hour() < hour && row.hour() != BatchTable.UNDATED))
@@ -277,9 +282,9 @@ final class Sequences {
         applied.expire(BatchTable.hour(millis), this::forgot);
     }
 
-    /// The memory that the producer state takes at `millis`; 0 if the next append frees memory.
-    synchronized long bytes(long millis) {
-        return applied.isDue(BatchTable.hour(millis)) ? 0 : applied.size() * BYTES_OF_A_BATCH;
+    /// Who holds the memory of the producers at `millis`; none if the next append frees memory.
+    synchronized Holdings holdings(long millis) {
+        return applied.isDue(BatchTable.hour(millis)) ? new Holdings() : applied.holdings();
     }
 
     private static Sent stored(Row row) {
@@ -331,7 +336,8 @@ final class Sequences {
                 int sequence = in.readInt();
                 long first = in.readLong();
                 int count = (int) (in.readLong() - first);
-                applied.add(new Row(producer, epoch, sequence, count, first, BatchTable.UNDATED));
+                applied.add(
+                        new Row(producer, epoch, sequence, count, first, BatchTable.UNDATED, 0));
             }
         }
     }

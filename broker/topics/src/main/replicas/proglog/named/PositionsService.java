@@ -13,7 +13,6 @@ import proglog.cluster.v1.ListPositionsResponse;
 import proglog.cluster.v1.SavePositionRequest;
 import proglog.cluster.v1.SavePositionResponse;
 import proglog.consensus.ReplicatedLog;
-import proglog.grpc.CallThread;
 import proglog.grpc.LogService;
 import proglog.loadbalance.ClusterService;
 
@@ -22,11 +21,13 @@ import proglog.loadbalance.ClusterService;
 final class PositionsService extends ClusterGrpc.ClusterImplBase {
 
     private final ReplicatedLog log;
+    private final PositionRoom room;
     private final ClusterService own;
     private final Supplier<Map<String, Long>> ofGroups;
 
-    PositionsService(ReplicatedLog log, Supplier<Map<String, Long>> ofGroups) {
+    PositionsService(ReplicatedLog log, PositionRoom room, Supplier<Map<String, Long>> ofGroups) {
         this.log = log;
+        this.room = room;
         this.own = new ClusterService(log);
         this.ofGroups = ofGroups;
     }
@@ -44,8 +45,22 @@ final class PositionsService extends ClusterGrpc.ClusterImplBase {
     @Override
     public void savePosition(
             SavePositionRequest request, StreamObserver<SavePositionResponse> responses) {
-        var _ = CallThread.run(() -> ofConsumer(request.getName()));
-        own.savePosition(request, responses);
+        String principal = CallPrincipal.current();
+        Calls.respond(
+                responses,
+                () -> {
+                    String name = ofConsumer(request.getName());
+                    if (own.isStale(request)) {
+                        return SavePositionResponse.newBuilder().setIsStale(true).build();
+                    }
+                    room.save(
+                            log.positions(),
+                            principal,
+                            name,
+                            request.getOffset(),
+                            LogService.deadline());
+                    return SavePositionResponse.getDefaultInstance();
+                });
     }
 
     @Override

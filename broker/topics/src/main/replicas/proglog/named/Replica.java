@@ -150,7 +150,10 @@ final class Replica implements AutoCloseable {
             for (Values values : Values.values()) {
                 opened.serve(
                         values,
-                        new PositionsService(log, () -> node.groupPositions().apply(state)),
+                        new PositionsService(
+                                log,
+                                new PositionRoom(node.registry()),
+                                () -> node.groupPositions().apply(state)),
                         parts.add(node.network().group(values.group(state)), PeerNetwork::close));
             }
             return opened;
@@ -172,7 +175,7 @@ final class Replica implements AutoCloseable {
                         () -> guarded(records, false),
                         () -> IsolationServices.committed(guarded(committed, true)),
                         new IsolationServices(partition.transactions()),
-                        positions);
+                        () -> ServerInterceptors.intercept(positions, new CallPrincipal()));
         services.forEach(group::serve);
         methods.put(values, Suppliers.memoize(() -> bind(services))); // most replicas get no call
     }

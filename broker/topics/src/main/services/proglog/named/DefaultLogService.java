@@ -30,12 +30,14 @@ import proglog.named.v1.PositionChange;
 final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
 
     private final ReplicatedLog log;
+    private final PositionRoom room;
     private final ClusterService own;
     private final PeerNetwork network;
 
     /// @param network the group on which nodes serve `named.v1.Nodes`
-    DefaultLogService(ReplicatedLog log, PeerNetwork network) {
+    DefaultLogService(ReplicatedLog log, PositionRoom room, PeerNetwork network) {
         this.log = log;
+        this.room = room;
         this.own = new ClusterService(log);
         this.network = network;
     }
@@ -43,7 +45,12 @@ final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
     /// Makes `change`, if this node leads.
     void changeHere(PositionChange change, Deadline deadline) {
         if (change.hasOffset()) {
-            log.positions().save(change.getName(), change.getOffset(), deadline);
+            room.save(
+                    log.positions(),
+                    change.getPrincipal(),
+                    change.getName(),
+                    change.getOffset(),
+                    deadline);
         } else {
             log.positions().delete(change.getName(), deadline);
         }
@@ -81,6 +88,7 @@ final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
                             PositionChange.newBuilder()
                                     .setName(request.getName())
                                     .setOffset(request.getOffset())
+                                    .setPrincipal(CallPrincipal.ofClient())
                                     .build(),
                             LogService.deadline());
                     return SavePositionResponse.getDefaultInstance();

@@ -98,15 +98,19 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
                                 .filter(leader -> !leader.name().equals(routes.node().name()))
                                 .isPresent();
         Optional<Replica> here = routes.here(partition).filter(_ -> !isElsewhere);
+        boolean usesShare = name.equals("SavePosition");
+        Metadata ofNode = usesShare ? CallPrincipal.headers() : new Metadata();
         if (here.isPresent()) {
-            return (ServerCallHandler<Q, A>)
-                    here.get().method(there, call.values()).getServerCallHandler();
+            var handler =
+                    (ServerCallHandler<Q, A>)
+                            here.get().method(there, call.values()).getServerCallHandler();
+            return usesShare ? (client, _) -> handler.startCall(client, ofNode) : handler;
         }
         var passed =
                 routes.to(partition, call.values().group(partition))
                         .newCall(
                                 method.toBuilder().setFullMethodName(there).build(),
                                 CallOptions.DEFAULT);
-        return (client, _) -> ProxiedCall.start(client, passed);
+        return (client, _) -> ProxiedCall.start(client, passed, ofNode);
     }
 }

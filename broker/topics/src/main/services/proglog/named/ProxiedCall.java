@@ -21,10 +21,11 @@ final class ProxiedCall<Q, A> extends ServerCall.Listener<Q> {
         this.node = node;
     }
 
-    static <Q, A> ServerCall.Listener<Q> start(ServerCall<Q, A> client, ClientCall<Q, A> node) {
+    static <Q, A> ServerCall.Listener<Q> start(
+            ServerCall<Q, A> client, ClientCall<Q, A> node, Metadata headers) {
         ProxiedCall<Q, A> passed = new ProxiedCall<>(client, node);
         client.sendHeaders(new Metadata());
-        node.start(passed.new Responses(), new Metadata());
+        node.start(passed.new Responses(), headers);
         node.request(1);
         passed.askClient();
         return passed;

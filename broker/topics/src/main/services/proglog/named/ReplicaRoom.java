@@ -1,163 +1,158 @@
 package proglog.named;
 
 import com.google.common.base.Suppliers;
-import com.google.common.collect.Maps;
-import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import proglog.BackgroundThread;
-import proglog.Deadline;
-import proglog.consensus.Consensus;
-import proglog.consensus.Share;
-import proglog.grpc.Failures;
+import proglog.named.Holdings.Claim;
 import proglog.named.v1.LogState;
 
-/// Shares among the topics the memory in which this node's replicas remember idempotent producers,
-/// and the memory for transactions. Only a topic that exceeds its [Share] is rejected. Thread-safe.
+/// Shares the memory in which this node's replicas remember idempotent producers, and the memory
+/// for transactions. Thread-safe.
 ///
-/// Before producers have to wait, their partition proposes an [Eviction]. Aborted records cannot be
-/// evicted, because they would then count as committed.
+/// A remembered batch counts for the principal that has sent it, with its topic as the family.
+/// Before producers have to wait, the [Evictor] makes room.
+///
+/// Aborted records cannot be evicted, because they would then count as committed. Their ranges
+/// merge those of all producers, so their topic takes the place of a principal.
 public final class ReplicaRoom {
 
     /// A node's memory for idempotent producers, and again for transactions.
     public static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
-    private static final Logger logger = LoggerFactory.getLogger(ReplicaRoom.class);
-    private static final Share FULL = new Share(6);
-    private static final Share CROWDED = new Share(5);
-    private static final long CROWDED_PARTITION_BYTES =
-            Sequences.MAX_BATCHES / 8 * 7 * Sequences.BYTES_OF_A_BATCH;
     private static final long LEAST_BYTES = 32 << 10; // an eighth of the heap for one replica
     private static final Duration COUNTS = Duration.ofSeconds(1);
-    private static final Duration EVICTIONS = Duration.ofSeconds(10);
 
     private final Routes routes;
     private final long maxBytes;
-    private final Supplier<Usage> producers;
-    private final Supplier<Usage> transactions;
-    private final Map<Replica, Deadline> evicted = new WeakHashMap<>(); // guarded by this
-
-    private record Usage(Map<String, Long> byTopic, long all) {}
+    private final Supplier<Holdings> producers;
+    private final Supplier<Holdings> transactions;
+    private final Evictor evictor;
 
     ReplicaRoom(Routes routes, long maxBytes) {
-        this.routes = routes;
-        this.maxBytes = maxBytes;
-        this.producers = usage(ReplicaRoom::producerBytes);
-        this.transactions = usage(ReplicaRoom::transactionBytes);
+        this(routes, maxBytes, InstantSource.system());
     }
 
-    private static long producerBytes(Partition partition) {
-        return partition.producerBytes(System.currentTimeMillis());
+    private ReplicaRoom(Routes routes, long maxBytes, InstantSource clock) {
+        this.routes = routes;
+        this.maxBytes = maxBytes;
+        this.producers = Suppliers.memoizeWithExpiration(this::countProducers, COUNTS);
+        this.transactions = Suppliers.memoizeWithExpiration(this::countTransactions, COUNTS);
+        this.evictor = new Evictor(routes, producers, maxBytes, clock);
+    }
+
+    /// A room to which `clock` says how long a producer has been idle.
+    ReplicaRoom evictingBy(InstantSource clock) {
+        return new ReplicaRoom(routes, maxBytes, clock);
+    }
+
+    private Holdings countProducers() {
+        Holdings all = new Holdings();
+        for (Replica replica : routes.reconciler().replicas()) {
+            String topic = topic(replica.state());
+            batches(replica.partition())
+                    .byPrincipal()
+                    .forEach((key, bytes) -> all.add(new Holder(key, "", topic), bytes));
+        }
+        return all;
+    }
+
+    private Holdings countTransactions() {
+        Holdings all = new Holdings();
+        for (Replica replica : routes.reconciler().replicas()) {
+            all.add(asHolder(topic(replica.state())), transactionBytes(replica.partition()));
+        }
+        return all;
+    }
+
+    private static Holdings batches(Partition partition) {
+        return partition.producerHoldings(System.currentTimeMillis());
     }
 
     private static long transactionBytes(Partition partition) {
         return partition.transactions().bytes(System.currentTimeMillis());
     }
 
-    private Supplier<Usage> usage(ToLongFunction<Partition> bytes) {
-        return Suppliers.memoizeWithExpiration(
-                () -> {
-                    Map<String, Long> byTopic = new HashMap<>();
-                    for (Replica replica : routes.reconciler().replicas()) {
-                        long own = bytes.applyAsLong(replica.partition());
-                        byTopic.merge(topic(replica.state()), own, Long::sum);
-                    }
-                    return new Usage(byTopic, byTopic.values().stream().reduce(0L, Long::sum));
-                },
-                COUNTS);
-    }
-
     private static String topic(LogState partition) {
         return PartitionNames.topic(partition.getName());
     }
 
-    private boolean exceeds(LogState partition, Usage usage, Share share) {
-        long own = usage.byTopic().getOrDefault(topic(partition), 0L);
-        return own > share.of(maxBytes, usage.all() - own);
+    private static Holder asHolder(String topic) {
+        return new Holder(Holder.key(topic), "", topic);
     }
 
-    /// The fraction that each topic uses of its share for idempotent producers.
+    /// The used fraction of the fullest share for idempotent producers, by the topic that fills it.
     Map<String, Double> producerShares() {
-        return shares(producers.get());
+        return byLargestTopic(producers.get(), one -> batches(one).total());
     }
 
     /// The same for transactions.
     Map<String, Double> transactionShares() {
-        return shares(transactions.get());
+        return byLargestTopic(transactions.get(), ReplicaRoom::transactionBytes);
     }
 
-    private Map<String, Double> shares(Usage usage) {
-        return Maps.transformValues(usage.byTopic(), own -> FULL.usage(own, maxBytes, usage.all()));
+    private Map<String, Double> byLargestTopic(Holdings holdings, ToLongFunction<Partition> bytes) {
+        Map<String, Long> byTopic = new HashMap<>();
+        for (Replica replica : routes.reconciler().replicas()) {
+            byTopic.merge(
+                    topic(replica.state()), bytes.applyAsLong(replica.partition()), Long::sum);
+        }
+        return byTopic.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(largest -> Map.of(largest.getKey(), holdings.usage(maxBytes)))
+                .orElse(Map.of());
     }
 
     /// Why the leader `led` of `partition` takes no transactional batch; empty if it has room.
     public Optional<String> obstacleToTransactions(LogState partition, Partition led) {
-        if (transactionBytes(led) <= LEAST_BYTES || !exceeds(partition, transactions.get(), FULL)) {
+        if (transactionBytes(led) <= LEAST_BYTES) {
             return Optional.empty();
         }
-        return Optional.of(
-                ("the topic '%s' has used up its share of the memory for aborted records and"
-                                + " transactions: trim or compact it, give it a retention, or raise"
-                                + " -Xmx")
-                        .formatted(topic(partition)));
-    }
-
-    /// Why `producer` must wait; empty if that leader has room or knows it. Does not block.
-    public Optional<String> obstacleToProducer(LogState partition, Partition led, long producer) {
-        long bytes = producerBytes(led);
-        if (bytes <= LEAST_BYTES
-                || (bytes < CROWDED_PARTITION_BYTES
-                        && !exceeds(partition, producers.get(), CROWDED))) {
-            return Optional.empty();
-        }
-        Optional<Replica> target =
-                routes.leading(partition)
-                        .filter(replica -> !replica.replicated().sequences().knows(producer));
-        target.ifPresent(this::makeRoom);
-        return target.filter(_ -> exceeds(partition, producers.get(), FULL))
+        return transactions
+                .get()
+                .obstacle(maxBytes, asHolder(topic(partition)), 0, Claim.NEW)
                 .map(_ ->
-                        ("the topic '%s' has used up its share of the memory for idempotent"
-                             + " producers, and a new one waits until others have been idle for 10"
-                             + " min: reuse producers, set enable.idempotence=false in short-lived"
-                             + " ones, or raise -Xmx")
+                        ("the topic '%s' has used up its share of the memory for aborted records"
+                             + " and transactions: trim or compact it, give it a retention, or"
+                             + " raise -Xmx")
                                 .formatted(topic(partition)));
     }
 
-    private synchronized void makeRoom(Replica replica) {
-        Deadline last = evicted.get(replica);
-        if ((last == null || last.hasPassed())
-                && routes.node().registry().mayUse(ClusterFormat.EVICTIONS)) {
-            evicted.put(replica, Deadline.after(EVICTIONS));
-            BackgroundThread.once("log-eviction", () -> evict(replica));
-        }
+    /// Like the next method, for a producer whose principal is not known.
+    public Optional<String> obstacleToProducer(LogState partition, Partition led, long producer) {
+        return obstacleToProducer(partition, led, producer, "");
     }
 
-    private void evict(Replica replica) {
-        Deadline deadline = Deadline.after(EVICTIONS);
-        String name = replica.state().getName();
-        try {
-            Consensus<?> raft = replica.log().consensus();
-            long term = raft.leadership().term();
-            Optional<Eviction> due = replica.replicated().eviction(System.currentTimeMillis());
-            if (due.isPresent()) {
-                routes.node().registry().use(ClusterFormat.EVICTIONS, "evictions", deadline);
-                var _ = deadline.await(raft.propose(term, due.get().encode()));
-                logger.info(
-                        "'{}' lacks room for idempotent producers, and has evicted {} ones that"
-                                + " were idle below offset {}",
-                        name,
-                        due.get().takesAll() ? "all" : "the short-lived",
-                        due.get().below());
-            }
-        } catch (StatusRuntimeException failure) { // the next new producer tries again
-            throw Failures.of(failure);
+    /// Why `producer` must wait; empty if that leader has room or knows it. Does not block.
+    public Optional<String> obstacleToProducer(
+            LogState partition, Partition led, long producer, String principal) {
+        int key = BatchTable.key(Holder.key(principal));
+        Holdings here = batches(led);
+        if (here.of(key) <= LEAST_BYTES
+                || (here.payer(Sequences.MAX_BYTES).isEmpty()
+                        && producers.get().payer(maxBytes).isEmpty())) {
+            return Optional.empty();
         }
+        Optional<Replica> leader =
+                routes.leading(partition)
+                        .filter(replica -> !replica.replicated().sequences().knows(producer));
+        if (leader.isEmpty()) {
+            return Optional.empty();
+        }
+        Holder onNode = new Holder(key, principal, topic(partition));
+        Optional<String> obstacle =
+                here.obstacle(Sequences.MAX_BYTES, new Holder(key, principal, ""), 0, Claim.NEW)
+                        .or(() -> producers.get().obstacle(maxBytes, onNode, 0, Claim.NEW));
+        obstacle.ifPresent(_ -> evictor.waits(leader.get(), key));
+        evictor.makeRoom();
+        return obstacle.map(_ ->
+                ("%s has used up its share of the memory for idempotent producers in '%s', and a"
+                     + " new one waits until others have been idle for 10 min: reuse producers, set"
+                     + " enable.idempotence=false in short-lived ones, or raise -Xmx")
+                        .formatted(onNode.describe(), partition.getName()));
     }
 }

@@ -115,10 +115,18 @@ public final class TopicBatch {
 
     /// The same for a consumer group. The groups of a request share a change of their own.
     public Supplier<?> configureGroup(String group, Consumer<Map<String, String>> change) {
+        return configureGroup(group, "", change);
+    }
+
+    /// The same for a `principal`, in whose share a group's first setting counts.
+    public Supplier<?> configureGroup(
+            String group, String principal, Consumer<Map<String, String>> change) {
         GroupEntries entries = new GroupEntries(node.registry());
         return groups.add(
                 group,
-                draft -> draft.edit(all -> entries.configured(all, group, change, onlyChecks)));
+                draft ->
+                        draft.edit(all ->
+                                entries.configured(all, group, principal, change, onlyChecks)));
     }
 
     /// Deletes the topic that begins with `first`, and no later topic of its name.

@@ -1,5 +1,6 @@
 package proglog.named;
 
+import proglog.VisibleText;
 import proglog.consensus.Share;
 
 /// Whom an entry of a shared limit counts for. Internal: it is public for Kafka's port.
@@ -23,5 +24,12 @@ public record Holder(int key, String principal, String family) {
     /// The key of `principal`. It is stored, so it must never change.
     public static int key(String principal) {
         return principal.hashCode();
+    }
+
+    /// Its principal, for a message.
+    String describe() {
+        return principal.isEmpty()
+                ? "a principal"
+                : "the principal '%s'".formatted(VisibleText.line(principal));
     }
 }

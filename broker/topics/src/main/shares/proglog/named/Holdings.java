@@ -16,16 +16,17 @@ import proglog.consensus.Share;
 /// Thread-safe. Internal: it is public for Kafka's port.
 ///
 /// A [Share] is a fraction of the room that all others leave, so a program that never stops still
-/// leaves room. The shares for new entries bind only the principal that holds the most:
+/// leaves room. All shares but the last bind only the principal that holds the most:
 ///
 /// ```text
 ///    3/4   the new entries of one of its families are rejected
+///   13/16  that family's running entries cannot grow
 ///    7/8   all its new entries are rejected
-///   15/16  what is running cannot grow; only this share binds the other principals too
+///   15/16  nothing can grow; only this share binds the other principals too
 /// ```
 ///
-/// Where entries can be evicted, that begins shortly before the first two shares are full, and also
-/// hits only that principal. If it has nothing to evict, it waits.
+/// Where entries can be evicted, that begins shortly before a share for new entries is full, and
+/// also hits only that principal. If it has nothing to evict, it waits.
 public final class Holdings {
 
     private static final Share OF_A_FAMILY = new Share(6);
@@ -91,6 +92,17 @@ public final class Holdings {
         return total;
     }
 
+    /// What the principal with `key` holds.
+    synchronized long of(int key) {
+        Account account = accounts.get(key);
+        return account == null ? 0 : account.held;
+    }
+
+    /// What the family of `holder` holds.
+    synchronized long ofFamily(Holder holder) {
+        return accounts.getOrDefault(holder.key(), new Account()).of(holder);
+    }
+
     /// What each principal holds, by its key.
     synchronized Map<Integer, Long> byPrincipal() {
         Map<Integer, Long> all = new HashMap<>();
@@ -98,19 +110,29 @@ public final class Holdings {
         return all;
     }
 
+    /// Whether `total` fits into every share of `limit`, so that nothing need be counted.
+    public static boolean admitsAll(long limit, long total) {
+        return total <= OF_A_FAMILY.of(limit, 0);
+    }
+
     /// Why `holder` may not have `more` of `limit`, as the start of a message; empty if it may.
     public synchronized Optional<String> obstacle(
             long limit, Holder holder, long more, Claim claim) {
         Account own = accounts.getOrDefault(holder.key(), new Account());
         long family = own.of(holder);
+        long leftToFamily = limit - (total - family);
+        long left = limit - (total - own.held);
+        boolean isNew = claim == Claim.NEW;
         boolean isFamilyFull =
-                !holder.family().isEmpty() && family + more > OF_A_FAMILY.of(limit, total - family);
-        boolean isFull = own.held + more > OF_A_PRINCIPAL.of(limit, total - own.held);
-        if (claim == Claim.NEW && (isFamilyFull || isFull) && holdsTheMost(own)) {
-            return Optional.of(isFull ? full(holder) : familyFull(holder));
+                !holder.family().isEmpty()
+                        && family + more
+                                > OF_A_FAMILY.of(leftToFamily, 0) + (isNew ? 0 : leftToFamily / 16);
+        if (own.held + more > left * 15 / 16
+                || (isNew && own.held + more > OF_A_PRINCIPAL.of(left, 0) && holdsTheMost(own))) {
+            return Optional.of(full(holder));
         }
-        return own.held + more > (limit - (total - own.held)) * 15 / 16
-                ? Optional.of(full(holder))
+        return isFamilyFull && holdsTheMost(own)
+                ? Optional.of(familyFull(holder))
                 : Optional.empty();
     }
 
@@ -119,28 +141,26 @@ public final class Holdings {
     }
 
     private static String full(Holder holder) {
-        return principal(holder) + " has used up its share";
+        return holder.describe() + " has used up its share";
     }
 
     private static String familyFull(Holder holder) {
         return "names like '%s' of %s have used up their share"
-                .formatted(VisibleText.line(holder.family()), principal(holder));
-    }
-
-    private static String principal(Holder holder) {
-        return holder.principal().isEmpty()
-                ? "a principal"
-                : "the principal '%s'".formatted(VisibleText.line(holder.principal()));
+                .formatted(VisibleText.line(holder.family()), holder.describe());
     }
 
     /// The used fraction of the share of `limit` that is the first to reject.
-    public synchronized double usage(long limit) {
+    public double usage(long limit) {
+        return usage(limit, OF_A_PRINCIPAL, OF_A_FAMILY);
+    }
+
+    synchronized double usage(long limit, Share ofPrincipal, Share ofFamily) {
         return largest()
                 .map(Map.Entry::getValue)
                 .map(most ->
                         Math.max(
-                                OF_A_PRINCIPAL.usage(most.held, limit, total),
-                                OF_A_FAMILY.usage(most.largestFamily(), limit, total)))
+                                ofPrincipal.usage(most.held, limit, total),
+                                ofFamily.usage(most.largestFamily(), limit, total)))
                 .orElse(0.0);
     }
 

@@ -47,19 +47,15 @@ record SharedLimits(Routes routes, TransactionRoutes transactions, ReplicatedLog
 
     private static void addPartition(List<Usage> all, Replica leader) {
         String topic = PartitionNames.topic(leader.state().getName());
-        double bytes = (double) leader.partition().producerBytes(System.currentTimeMillis());
+        Holdings batches = leader.partition().producerHoldings(System.currentTimeMillis());
         double ranges = leader.partition().transactions().ranges();
-        all.add(
-                new Usage(
-                        "idempotent_producers",
-                        topic,
-                        bytes / Sequences.BYTES_OF_A_BATCH / Sequences.MAX_BATCHES));
+        all.add(new Usage("idempotent_producers", topic, batches.usage(Sequences.MAX_BYTES)));
         all.add(new Usage("aborted_records", topic, ranges / PartitionTransactions.MAX_RANGES));
         addLog(all, topic, leader.log());
     }
 
     private static void addLog(List<Usage> all, String topic, ReplicatedLog log) {
-        all.add(new Usage("positions", topic, log.positions().usage()));
+        all.add(new Usage("positions", topic, PositionRoom.usage(log.positions())));
         all.add(new Usage("producers", topic, log.producerUsage()));
     }
 }

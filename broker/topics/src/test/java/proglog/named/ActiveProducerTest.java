@@ -11,10 +11,10 @@ final class ActiveProducerTest {
     @Test
     void hasTheLastRecordOfEachProducerAlsoWhenItsSequenceWraps() {
         Sequences sequences = new Sequences(LogState.getDefaultInstance());
-        sequences.applied(new Stamp(7, (short) 0, 0, 0), new OffsetRange(0, 10), 0);
+        sequences.applied(new Stamp(7, (short) 0, 0, 0), new OffsetRange(0, 10), 0, 0);
         sequences.applied(
-                new Stamp(8, (short) 2, Integer.MAX_VALUE, 0), new OffsetRange(10, 13), 0);
-        sequences.applied(new Stamp(7, (short) 0, 10, 0), new OffsetRange(13, 15), 0);
+                new Stamp(8, (short) 2, Integer.MAX_VALUE, 0), new OffsetRange(10, 13), 0, 0);
+        sequences.applied(new Stamp(7, (short) 0, 10, 0), new OffsetRange(13, 15), 0, 0);
 
         assertThat(ActiveProducer.latestOf(sequences))
                 .containsExactly(

@@ -11,7 +11,7 @@ final class BatchTableTest {
     private final BatchTable table = new BatchTable();
 
     private static BatchTable.Row row(long producer, long offset, int hour) {
-        return new BatchTable.Row(producer, (short) 3, (int) offset, 1, offset, hour);
+        return new BatchTable.Row(producer, (short) 3, (int) offset, 1, offset, hour, 0xFFFE);
     }
 
     @Test

@@ -11,7 +11,7 @@ import proglog.named.v1.Registry;
 final class GroupEntriesTest {
 
     private static Registry set(Registry all, String group) {
-        return GroupEntries.changed(all, group, chosen -> chosen.put("timeout", "2"));
+        return GroupEntries.changed(all, group, "", chosen -> chosen.put("timeout", "2"));
     }
 
     @Test
@@ -26,6 +26,9 @@ final class GroupEntriesTest {
         assertThatThrownBy(() -> set(full, "job-3751")).hasMessageContaining("'job-#'");
         assertThat(GroupEntries.usage(full)).isEqualTo(1);
         assertThat(set(full, "billing").getGroupsMap()).containsKey("billing");
+        Registry ofAnother = GroupEntries.changed(full, "job-0", "ann", one -> one.put("a", "1"));
+        assertThat(set(ofAnother, "job-0").getGroupsOrThrow("job-0").getHolder())
+                .isEqualTo(Holder.key("ann"));
     }
 
     @Test
@@ -37,10 +40,10 @@ final class GroupEntriesTest {
         Registry full = all.build();
         assertThatThrownBy(() -> set(full, "new")).hasMessageContaining("--delete-config");
 
-        Registry wanted = set(set(GroupEntries.changed(full, "g0", Map::clear), "new"), "g1");
+        Registry wanted = set(GroupEntries.changed(full, "g0", "", Map::clear), "g1");
 
         assertThat(RegistryChanges.after(full, RegistryChanges.between(full, wanted), 0))
                 .isEqualTo(wanted);
-        assertThat(wanted.getGroupsMap()).containsKey("new").doesNotContainKey("g0");
+        assertThat(wanted.getGroupsMap()).containsKey("g1").doesNotContainKey("g0");
     }
 }

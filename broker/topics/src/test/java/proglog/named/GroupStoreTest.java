@@ -149,7 +149,8 @@ final class GroupStoreTest {
         change(roster("a", "ann", "bob"));
         change(roster("a", "eve").addRemoved("ann"));
         assertThat(store.roster("a")).contains(roster("a", "bob", "eve").build());
-        assertThat(store.bytes() - store.bytesOf(0)).isEqualTo(256 + 3 + 2 * (160 + 5));
+        change(roster("a").setHolder(9));
+        assertThat(store.bytesOf(9)).isEqualTo(256 + 3 + 5 + 2 * (160 + 5));
 
         seat("a", ByteString.EMPTY);
         assertThat(store.roster("a")).isEmpty();

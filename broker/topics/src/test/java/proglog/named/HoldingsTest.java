@@ -48,11 +48,12 @@ final class HoldingsTest {
         assertThat(obstacle("sink", "job-x1", Claim.NEW))
                 .hasValue("names like 'job-#' of the principal 'sink' have used up their share");
 
-        assertThat(flood("sink", "other-", Claim.NEW)).isEqualTo(200);
+        assertThat(flood("sink", "job-", Claim.RUNNING)).isEqualTo(100);
+        assertThat(flood("sink", "other-", Claim.NEW)).isEqualTo(100);
         assertThat(obstacle("sink", "app", Claim.NEW))
                 .hasValue("the principal 'sink' has used up its share");
 
-        assertThat(flood("sink", "job-", Claim.RUNNING)).isEqualTo(100);
+        assertThat(flood("sink", "other-", Claim.RUNNING)).isEqualTo(100);
         assertThat(flood("billing", "job-", Claim.NEW)).isEqualTo(93);
         assertThat(obstacle("shipping", "job-1", Claim.NEW)).isEmpty();
     }

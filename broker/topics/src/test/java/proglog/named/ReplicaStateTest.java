@@ -100,14 +100,16 @@ final class ReplicaStateTest {
             state.apply(9, CommandKind.command(CommandKind.ROSTERS, change.build().toByteArray()));
         }
         Map<Byte, byte[]> snapshot = state.snapshot();
-        long bytes = state.groups().rosters().bytes();
+        long bytes = new GroupStore(new InstantRaft(_ -> {}).consensus(), state.groups()).bytes();
 
         state = new ReplicaState(PARTITION, new DiskAdmission());
         state.restore(snapshot);
 
         assertThat(state.groups().rosters().find("billing"))
                 .contains(roster.setEpoch(3).addMembers(ann).build());
-        assertThat(state.groups().rosters().bytes()).isPositive().isEqualTo(bytes);
+        assertThat(new GroupStore(new InstantRaft(_ -> {}).consensus(), state.groups()).bytes())
+                .isPositive()
+                .isEqualTo(bytes);
     }
 
     @Test

@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
@@ -39,6 +41,7 @@ final class SequencesTest {
     private Sequences sequences = new Sequences(PARTITION);
     private long millis = CREATED;
     private long term = 1;
+    private int holder; // of the batches that are applied
 
     private static Stamp stamp(long producer, int epoch, int sequence) {
         return new Stamp(producer, (short) epoch, sequence, 0);
@@ -59,7 +62,10 @@ final class SequencesTest {
     private void applied(long producer, int epoch, int sequence, long offset) {
         sequences.expire(millis);
         sequences.applied(
-                stamp(producer, epoch, sequence), new OffsetRange(offset, offset + 10), millis);
+                stamp(producer, epoch, sequence),
+                new OffsetRange(offset, offset + 10),
+                millis,
+                holder);
     }
 
     private void assertRejected(long producer, int epoch, int sequence, Refusal why) {
@@ -150,7 +156,7 @@ final class SequencesTest {
             applied(YOUNG, 0, 10 * batch, 10L * batch);
         }
         othersWrite(200_000);
-        assertThat(sequences.bytes(millis)).isLessThanOrEqualTo(200_005 * 64);
+        assertThat(sequences.holdings(millis).total()).isLessThanOrEqualTo(200_005 * 64);
 
         reload(PARTITION);
 
@@ -203,7 +209,11 @@ final class SequencesTest {
     }
 
     private boolean evict(Set<Long> spared) {
-        Optional<Eviction> due = sequences.eviction(millis, spared);
+        return evict(OptionalInt.empty(), spared);
+    }
+
+    private boolean evict(OptionalInt key, Set<Long> spared) {
+        Optional<Eviction> due = sequences.eviction(millis, key, spared);
         due.ifPresent(
                 one -> sequences.evict(Eviction.decode(CommandKind.content(one.encode())), spared));
         return due.isPresent();
@@ -232,6 +242,25 @@ final class SequencesTest {
         assertThat(propose(YOUNG, 0, 0)).isCompletedWithValue(new OffsetRange(0, 10));
         term++;
         assertThat(propose(first + 1, 0, 10)).isNotDone();
+    }
+
+    @Test
+    void evictsOnlyThePrincipalThatItNamesAlsoAfterARestart() throws IOException {
+        long first = startedNow(0);
+        for (int i = 0; i < 12; i++) {
+            holder = Holder.key(i < 4 ? "billing" : "sink");
+            applied(first + i, 0, 0, 10L * i);
+        }
+        reload(PARTITION);
+        millis += DAY / 6;
+        int sink = BatchTable.key(holder);
+
+        assertThat(evict(OptionalInt.of(sink), Set.of())).isTrue();
+
+        assertThat(LongStream.range(first, first + 12).filter(id -> !sequences.remembers(id)))
+                .containsExactly(first + 4, first + 5);
+        assertThat(sequences.holdings(millis).byPrincipal())
+                .isEqualTo(Map.of(sink, 6 * 64L, BatchTable.key(Holder.key("billing")), 4 * 64L));
     }
 
     @Test

@@ -345,18 +345,18 @@ final class TransactionCoordinatorTest {
 
     @Test
     void openTransactionsAreRejectedOnlyForThePrincipalThatHoldsTheMost() {
-        start("large", "sink");
-        start("further", "sink");
+        start("large-1", "sink");
+        start("large-2", "sink");
         start("small", "billing");
-        assertThatThrownBy(() -> sendOffset("large", "billing", 7, 1 << 20))
+        assertThatThrownBy(() -> sendOffset("large-1", "billing", 7, 1 << 20))
                 .hasMessageContaining("are limited to");
-        sendOffset("large", "billing", 7, 5000);
-        coordinator = coordinator(store.unfinishedHoldings().total() * 9 / 8);
+        sendOffset("large-1", "billing", 7, 5000);
+        coordinator = coordinator(store.unfinishedHoldings().total() * 5 / 4);
 
-        assertThatThrownBy(() -> join("further"))
+        assertThatThrownBy(() -> join("large-2"))
                 .hasMessageContainingAll("'sink'", "open transactions");
-        sendOffset("large", "billing", 8, 0);
-        assertThatThrownBy(() -> sendOffset("large", "billing", 9, 500))
+        sendOffset("large-1", "billing", 8, 0);
+        assertThatThrownBy(() -> sendOffset("large-1", "billing", 9, 500))
                 .hasMessageContaining("open transactions");
         assertThat(join("small").getKind()).isEqualTo(Marker.Kind.KIND_BEGIN);
     }

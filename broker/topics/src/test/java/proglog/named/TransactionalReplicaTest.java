@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -81,7 +82,7 @@ final class TransactionalReplicaTest {
     @BeforeEach
     void open() throws IOException {
         replica = LoneReplica.open(network, directory, LoneReplica.compacted().build(), () -> now);
-        coordinator = coordinator(Long.MAX_VALUE / 4);
+        coordinator = coordinator(1 << 30);
     }
 
     @AfterEach
@@ -233,7 +234,8 @@ final class TransactionalReplicaTest {
                 deadline()
                         .await(
                                 raft.propose(
-                                        raft.leadership().term(), new Eviction(2, true).encode()));
+                                        raft.leadership().term(),
+                                        new Eviction(2, true, OptionalInt.empty()).encode()));
         close();
         open();
         var _ = deadline().await(replica.log().consensus().barrier());
@@ -446,9 +448,9 @@ final class TransactionalReplicaTest {
             init("job-" + i);
         }
         TransactionStore store = replica.state().transactionalIds();
-        coordinator = coordinator(store.finishedHoldings().total() - 1);
+        coordinator = coordinator(store.finishedHoldings().total() / 3 * 4);
         coordinator.sweep();
-        assertThatThrownBy(() -> init("billing"))
+        assertThatThrownBy(() -> init("job-30"))
                 .isInstanceOfSatisfying(
                         RejectedException.class,
                         rejection ->
@@ -462,17 +464,17 @@ final class TransactionalReplicaTest {
             coordinator.tick();
             return store.all().size() == 18;
         });
-        init("billing");
+        init("job-30");
 
         assertThat(store.all())
                 .map(TransactionState::getId)
-                .contains("open", "job-10", "job-14", "billing")
+                .contains("open", "job-10", "job-14", "job-30")
                 .doesNotContain("job-11", "job-12", "job-13");
     }
 
     @Test
     void largeTransactionsLeaveRoomForSmallOnesAndForNewIds() {
-        coordinator = coordinator(100_000);
+        coordinator = coordinator(160_000);
         Commit commit = Commit.newBuilder().setMetadata("x".repeat(40_000)).build();
         Group large = Group.newBuilder().setName("billing").putCommits(7, commit).build();
         ProducerEpoch first = begin("first");
@@ -485,7 +487,7 @@ final class TransactionalReplicaTest {
         assertThatThrownBy(() ->
                         coordinator.change(
                                 "second", one -> one.commitOffsets(second, large, ADD), deadline()))
-                .hasMessageContaining("open transactions take");
+                .hasMessageContaining("for open transactions");
     }
 
     @Test
@@ -493,7 +495,7 @@ final class TransactionalReplicaTest {
         ProducerEpoch producer = begin("app");
         coordinator = coordinator(1);
 
-        assertThatThrownBy(() -> begin("other")).hasMessageContaining("open transactions take");
+        assertThatThrownBy(() -> begin("other")).hasMessageContaining("its share");
         TransactionState decided =
                 coordinator.change("app", one -> one.end(producer, COMMIT, TV_2), deadline());
         assertThat(decided.getPhase()).isEqualTo(Phase.PHASE_PREPARE_COMMIT);

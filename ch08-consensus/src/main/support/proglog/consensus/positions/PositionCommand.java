@@ -10,17 +10,19 @@ import proglog.CorruptLogException;
 ///
 /// ```
 ///   byte  0      1          9
-///        +------+----------+---------------+
-///        |kind 2| offset   | name, UTF-8   |
-///        |1 byte| 8 bytes  | 1..255 bytes  |
-///        +------+----------+---------------+
+///        +------+----------+---------------+------+---------+
+///        |kind 2| offset   | name, UTF-8   | 0xFF | holder  |
+///        |1 byte| 8 bytes  | 1..255 bytes  |  1   | 4 bytes |
+///        +------+----------+---------------+------+---------+
 /// ```
 ///
-/// Numbers are big-endian.
+/// Numbers are big-endian. The last two fields are left out if the holder is 0.
 ///
 /// @param name the consumer's name
 /// @param offset the offset of the next record it will read
-public record PositionCommand(String name, long offset) {
+/// @param holder for whom the broker counts the name; 0 keeps the holder, and is all that earlier
+///   versions read
+public record PositionCommand(String name, long offset, int holder) {
 
     /// The greatest length of a name, in UTF-8.
     public static final int MAX_NAME_BYTES = 255;
@@ -33,6 +35,12 @@ public record PositionCommand(String name, long offset) {
     static final byte KIND = 2;
 
     private static final int NAME = 1 + Long.BYTES;
+    private static final int HOLDER_BYTES = 1 + Integer.BYTES;
+    private static final byte NO_UTF_8 = (byte) 0xFF;
+
+    public PositionCommand(String name, long offset) {
+        this(name, offset, 0);
+    }
 
     /// Rejects a name that is empty or too long, and a negative offset.
     public PositionCommand {
@@ -66,12 +74,10 @@ public record PositionCommand(String name, long offset) {
 
     public Bytes encode() {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
-        return Bytes.wrap(
-                ByteBuffer.allocate(NAME + text.length)
-                        .put(KIND)
-                        .putLong(offset)
-                        .put(text)
-                        .array());
+        ByteBuffer command =
+                ByteBuffer.allocate(NAME + text.length + (holder == 0 ? 0 : HOLDER_BYTES));
+        command.put(KIND).putLong(offset).put(text);
+        return Bytes.wrap((holder == 0 ? command : command.put(NO_UTF_8).putInt(holder)).array());
     }
 
     /// Decodes a command for which [#isPositionCommand] is true.
@@ -80,10 +86,13 @@ public record PositionCommand(String name, long offset) {
             throw new CorruptLogException(
                     "a command of %s bytes cannot hold a position".formatted(command.length()));
         }
+        int mark = command.length() - HOLDER_BYTES;
+        boolean isHeld = mark > NAME && command.byteAt(mark) == NO_UTF_8;
         try {
             return new PositionCommand(
-                    command.slice(NAME, command.length() - NAME).toUtf8(),
-                    command.asByteBuffer().getLong(1));
+                    command.slice(NAME, (isHeld ? mark : command.length()) - NAME).toUtf8(),
+                    command.asByteBuffer().getLong(1),
+                    isHeld ? command.asByteBuffer().getInt(mark + 1) : 0);
         } catch (IllegalArgumentException refused) {
             throw new CorruptLogException("a command holds no position", refused);
         }

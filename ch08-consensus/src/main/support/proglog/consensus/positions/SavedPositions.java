@@ -2,10 +2,10 @@ package proglog.consensus.positions;
 
 import java.io.DataInput;
 import java.io.DataOutput;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +34,7 @@ public final class SavedPositions {
 
     private final Map<String, Long> savedAt = new HashMap<>(); // the time of the last record then
     private final Map<String, Long> byName = new LinkedHashMap<>(); // the oldest save comes first
+    private final Map<String, Integer> holders = new HashMap<>(); // those that are not 0
     private volatile long logId; // 0 if none was saved
 
     /// Saves `position` in a log without records.
@@ -50,30 +51,49 @@ public final class SavedPositions {
         byName.remove(position.name());
         savedAt.remove(position.name());
         if (position.offset() == PositionCommand.DELETED) {
+            holders.remove(position.name());
             return;
+        }
+        if (position.holder() != 0) {
+            holders.put(position.name(), position.holder());
         }
         byName.put(position.name(), position.offset());
         savedAt.put(position.name(), timeNanos);
         if (byName.size() > MAX_NAMES) {
-            Iterator<String> eldestFirst = byName.keySet().iterator();
-            savedAt.remove(eldestFirst.next());
-            eldestFirst.remove();
+            save(new PositionCommand(byName.keySet().iterator().next(), PositionCommand.DELETED));
         }
     }
 
-    /// Writes when each position was saved, for [#readTimesFrom].
+    /// Writes when each position was saved, and then the holders if there are any, for
+    /// [#readTimesFrom]. Nothing may follow.
     public void writeTimesTo(DataOutput target) throws IOException {
         for (String name : byName.keySet()) {
             target.writeLong(savedAt.getOrDefault(name, 0L));
         }
+        for (String name : holders.isEmpty() ? List.<String>of() : byName.keySet()) {
+            target.writeInt(holder(name));
+        }
     }
 
-    /// Reads the times of the positions that [#readFrom] has read.
+    /// Reads the times and the holders of the positions that [#readFrom] has read.
     public void readTimesFrom(DataInput source) throws IOException {
         savedAt.clear();
         for (String name : byName.keySet()) {
             savedAt.put(name, source.readLong());
         }
+        try {
+            for (String name : byName.keySet()) {
+                holders.put(name, source.readInt());
+            }
+            holders.values().removeIf(holder -> holder == 0);
+        } catch (EOFException _) {
+            holders.clear(); // no position has a holder
+        }
+    }
+
+    /// The [PositionCommand#holder] of `name`.
+    public int holder(String name) {
+        return holders.getOrDefault(name, 0);
     }
 
     /// Takes all positions to be saved at `timeNanos`.
@@ -113,6 +133,7 @@ public final class SavedPositions {
     /// Deletes all positions.
     public void clear() {
         byName.clear();
+        holders.clear();
     }
 
     /// Writes all positions for [#readFrom].
@@ -131,6 +152,7 @@ public final class SavedPositions {
     /// Replaces all positions by those that [#writeTo] has written.
     public void readFrom(DataInput source) throws IOException {
         byName.clear();
+        holders.clear();
         for (int names = source.readInt(); names > 0; names--) {
             byName.put(source.readUTF(), source.readLong());
         }
