@@ -103,6 +103,12 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
+      <artifactId>ch01-http-log</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
       <artifactId>ch06-observability</artifactId>
       <scope>test</scope>
     </dependency>

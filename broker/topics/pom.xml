@@ -149,6 +149,7 @@
               <sources>
                 <source>src/main/warnings</source>
                 <source>src/main/reach</source>
+                <source>src/main/expiry</source>
                 <source>src/main/backups</source>
                 <source>src/main/services</source>
                 <source>src/main/permissions</source>

@@ -39,10 +39,11 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
     private static final byte WITHOUT_POSITIONS = 1;
     private static final byte WITH_TIMES = 1;
 
+    final AgeLimits ageLimits = new AgeLimits();
     private final AppliedRecords records;
     private final ReentrantLock lock = new ReentrantLock();
     private final Producers producers = new Producers(); // written under lock
-    private final RecentProducers recent = new RecentProducers(); // written under lock
+    private final RecentProducers recent = new RecentProducers(ageLimits); // written under lock
     private final SavedPositions positions = new SavedPositions(); // written under lock
     private volatile long nextOffset; // written under lock
     private volatile long lastTimeNanos; // written under lock

@@ -15,6 +15,12 @@ import proglog.OffsetRange;
 record ExtendedMachine(StateMachine<OffsetRange> log, LogExtension extension)
         implements StateMachine<OffsetRange> {
 
+    ExtendedMachine {
+        if (log instanceof LogStateMachine machine) {
+            machine.ageLimits.use(extension);
+        }
+    }
+
     private boolean isOfExtension(Bytes command) {
         return !command.isEmpty() && extension.owns(command.byteAt(0));
     }

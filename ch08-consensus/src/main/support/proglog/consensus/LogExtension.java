@@ -1,6 +1,7 @@
 package proglog.consensus;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,13 @@ public interface LogExtension {
     /// gaps.
     default AppliedRecords records(AppliedRecords stored) {
         return stored;
+    }
+
+    /// The age from which a position or a producer with the limit `age` counts as idle, in a log
+    /// whose last append is of the time `endMillis`. It must not block, and need not be
+    /// deterministic, because only the leader's checks depend on it.
+    default Duration ageLimit(Duration age, long endMillis) {
+        return age;
     }
 
     /// The sections of a snapshot, by kind. Empty ones are not stored.

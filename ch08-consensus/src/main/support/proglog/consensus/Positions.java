@@ -97,7 +97,12 @@ public final class Positions {
     /// Whether a further name would displace a position that may be in use.
     static boolean isFull(LogStateMachine machine) {
         return machine.position(SavedPositions.OLDEST_SAVE).stream()
-                .anyMatch(saved -> machine.lastTimeNanos() - saved < ABANDONED.toNanos());
+                .anyMatch(saved -> saved > abandonedNanos(machine));
+    }
+
+    private static long abandonedNanos(LogStateMachine machine) {
+        long last = machine.lastTimeNanos();
+        return last - machine.ageLimits.of(ABANDONED, last).toNanos();
     }
 
     // One new name at a time, so that each finds the room that it has seen.
@@ -152,7 +157,7 @@ public final class Positions {
 
     /// The [PositionCommand#holder] of each name that was saved in the log's last seven days.
     public Map<String, Integer> holders() {
-        long abandoned = machine.lastTimeNanos() - ABANDONED.toNanos();
+        long abandoned = abandonedNanos(machine);
         return machine.positions(saved ->
                 saved.savedAfter(abandoned).stream().collect(toMap(name -> name, saved::holder)));
     }

@@ -35,7 +35,12 @@ final class RecentProducers {
     private static final int WIDTH = 3; // sequence, first offset, next offset
 
     private final SequencedMap<Long, Recent> byProducer = new LinkedHashMap<>(); // the idlest first
+    private final AgeLimits limits;
     private volatile boolean isCrowded; // written under the lock
+
+    RecentProducers(AgeLimits limits) {
+        this.limits = limits;
+    }
 
     private static final class Recent {
         long timeNanos;
@@ -94,9 +99,11 @@ final class RecentProducers {
         isCrowded = isFull();
     }
 
+    // No new producer waits for a longer limit.
     private boolean hasExpired(long timeNanos) {
+        Duration kept = isFull() ? KEPT : limits.of(KEPT, timeNanos);
         return !byProducer.isEmpty()
-                && timeNanos - byProducer.firstEntry().getValue().timeNanos > KEPT.toNanos();
+                && timeNanos - byProducer.firstEntry().getValue().timeNanos > kept.toNanos();
     }
 
     /// The fraction of the limit that the producers take which have not expired at `timeNanos`.

@@ -27,6 +27,7 @@ import proglog.Bytes;
 import proglog.Deadline;
 import proglog.LogCursor;
 import proglog.OffsetRange;
+import proglog.Producers;
 import proglog.consensus.positions.PositionCommand;
 import proglog.consensus.records.AppliedRecords;
 import proglog.consensus.records.RaftLogReader;
@@ -59,6 +60,26 @@ final class LogExtensionTest {
         log.attach(new LeaderAppender(consensus, machine, records, config), Optional.of(consensus));
         scripted.lead(1);
         scripted.commitAtOnce();
+    }
+
+    @Test
+    void lengthensTheAgeLimitsOfPositionsAndProducers() {
+        long month = Duration.ofDays(30).toNanos();
+        var sent = Commands.numbered(7, 65, "a");
+        machine.apply(1, Commands.command(sent, 0));
+        for (int i = 0; i < Positions.MAX_NAMES; i++) {
+            machine.apply(2, new PositionCommand("name " + i, 0).encode());
+        }
+        notes.pause = Duration.ofDays(30);
+
+        for (int other = 0; other < Producers.PRODUCERS; other++) {
+            machine.apply(3, Commands.command(Commands.numbered(1000 + other, 1, "a"), month));
+        }
+
+        assertThat(machine.find(sent.sequence())).contains(new OffsetRange(0, 1));
+        assertThat(Positions.isFull(machine)).isTrue();
+        notes.pause = Duration.ZERO;
+        assertThat(Positions.isFull(machine)).isFalse();
     }
 
     @Test
@@ -173,6 +194,12 @@ final class LogExtensionTest {
     private static final class Notes implements LogExtension {
         final List<String> seen = new ArrayList<>();
         final List<Consensus<?>> engines = new ArrayList<>();
+        Duration pause = Duration.ZERO;
+
+        @Override
+        public Duration ageLimit(Duration age, long endMillis) {
+            return age.plus(pause);
+        }
 
         @Override
         public boolean owns(byte kind) {

@@ -86,14 +86,14 @@ final class RecentProducersTest {
         for (int producer = 0; producer <= Producers.PRODUCERS + 1; producer++) {
             evicting.remember(new ProducerSequence(7 + producer, 100), new OffsetRange(0, 1));
         }
-        RecentProducers written = new RecentProducers();
+        RecentProducers written = new RecentProducers(new AgeLimits());
         for (long at = 100; at <= 100 + Producers.BATCHES; at++) {
             written.remember(new ProducerSequence(7, at), new OffsetRange(2 * at, 2 * at + 2), 5);
         }
         written.remember(new ProducerSequence(8, 100), new OffsetRange(0, 1), 5);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         written.writeTo(new DataOutputStream(bytes));
-        RecentProducers recent = new RecentProducers();
+        RecentProducers recent = new RecentProducers(new AgeLimits());
         recent.readFrom(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));
         recent.remember(ProducerSequence.NONE, new OffsetRange(0, 1), KEPT_NANOS + 5);
 
@@ -110,7 +110,7 @@ final class RecentProducersTest {
 
     @Test
     void hasRoomForAKnownProducerEvenWhenItIsFull() {
-        RecentProducers recent = new RecentProducers();
+        RecentProducers recent = new RecentProducers(new AgeLimits());
         ProducerSequence newcomer = new ProducerSequence(RecentProducers.MAX_PRODUCERS + 1, 1);
         OffsetRange offsets = new OffsetRange(0, 1);
         recent.requireRoom(newcomer, 0);

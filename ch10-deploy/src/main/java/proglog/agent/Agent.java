@@ -110,7 +110,10 @@ public final class Agent implements AutoCloseable {
         }
         Console console = AdminPort.console(config, settings, admin, telemetry);
         ReplicatedNode node =
-                wiring.join(config.node(), log -> List.of(console.service(log)), logs::around);
+                wiring.join(
+                        Broker.withoutAgeLimit(config.node()),
+                        log -> List.of(console.service(log)),
+                        logs::around);
         Broker broker =
                 new Broker(logs, node.log(), node.network(), clients.rules(), telemetry, parts);
         List<BindableService> services = broker.start(config, health);

@@ -10,6 +10,7 @@ import proglog.consensus.EngineKind;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.NodeFiles.Held;
 import proglog.consensus.positions.PositionCommand;
+import proglog.named.StoppedClock;
 import proglog.named.StoppedLogs;
 
 /// Restores and recovers a node that is not running. Immutable.
@@ -37,8 +38,10 @@ public record Restore(AgentConfig config) {
         String contents = BackupCheck.unpack(backup, incoming);
         List<Bytes> commands = new ArrayList<>(NamedBackups.restore(incoming, namedLogs()));
         commands.add(PositionCommand.newLogId());
+        commands.add(StoppedClock.command());
         ClusterIdentity.draw("restored").write(config.data());
         var _ = files.finishRestore(config.node().consensus(), config.node().clusterId(), commands);
+        clock().date();
         return "restored %s into %s, node '%s' of cluster '%s'"
                 .formatted(
                         contents,
@@ -54,7 +57,10 @@ public record Restore(AgentConfig config) {
         NodeFiles files = new NodeFiles(config.data());
         String former = files.clusterId();
         String next = nextId(former);
-        Held held = files.recover(config.node().consensus(), next, namedLogs().afterRecovery());
+        List<Bytes> commands = new ArrayList<>(namedLogs().afterRecovery());
+        commands.add(StoppedClock.command());
+        Held held = files.recover(config.node().consensus(), next, commands);
+        clock().date();
         return "node '%s' is the only voter of cluster '%s' (formerly '%s'), with the records %s"
                 .formatted(config.node().self().name(), next, former, held.offsets());
     }
@@ -71,6 +77,12 @@ public record Restore(AgentConfig config) {
     /// which may include revoked ones. None if there are none.
     public List<String> access() {
         return RevivedAccess.lines(namedLogs());
+    }
+
+    /// Lines that say how long deletion by age waits after a restore or a recovery, what is then
+    /// due, and how to keep it.
+    public List<String> expiry() {
+        return clock().report(config.offsetsRetention());
     }
 
     /// Describes how much of the log the node has, for comparison with the other surviving nodes.
@@ -94,6 +106,10 @@ public record Restore(AgentConfig config) {
         return dash > 0 && number.matches("\\d{1,8}")
                 ? former.substring(0, dash + 1) + (Integer.parseInt(number) + 1)
                 : former + "-2";
+    }
+
+    private StoppedClock clock() {
+        return new StoppedClock(config.node().consensus());
     }
 
     private StoppedLogs namedLogs() {

@@ -100,6 +100,11 @@ public enum Setting {
             SettingType.TIME,
             "12h",
             "longest transaction.timeout.ms that a producer may ask for, from 1s to 12h"),
+    OFFSETS_RETENTION(
+            SettingType.TIME,
+            "7d",
+            "how long a consumer group without members and commits keeps its offsets, in whole"
+                    + " minutes; Kafka's offsets.retention.minutes"),
     START_JOIN_ADDRS(
             SettingType.LIST, "", "addresses of nodes to join: host:port, or dns:///name:port"),
     BOOTSTRAP(

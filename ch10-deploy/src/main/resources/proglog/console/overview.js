@@ -28,6 +28,7 @@ const KINDS = {
   limit_near: ['warn', 'is near a limit', 'are near a limit'],
   overloaded: ['warn', 'is overloaded', 'are overloaded'],
   failed_logins: ['warn', 'rejects many log-ins', 'reject many log-ins'],
+  expiry_held: ['warn', 'deletes nothing by age', 'delete nothing by age'],
   zone_missing: ['warn', 'has no zone', 'have no zone'],
   not_ready: ['warn', 'is not ready', 'are not ready'],
 };

@@ -34,6 +34,7 @@ import proglog.storage.SegmentedLogConfig;
 /// @param replaceAfter how long a node may be down before its replicas move; zero means never
 /// @param serviceAccount the directory of the pod's Kubernetes token, if any
 /// @param transactionMaxTimeout the longest timeout that a transactional producer may ask for
+/// @param offsetsRetention how long an idle consumer group keeps its offsets
 public record AgentConfig(
         NodeConfig node,
         InetSocketAddress rpcBind,
@@ -48,7 +49,8 @@ public record AgentConfig(
         Optional<KafkaConfig> kafka,
         Duration replaceAfter,
         Optional<Path> serviceAccount,
-        Duration transactionMaxTimeout) {
+        Duration transactionMaxTimeout,
+        Duration offsetsRetention) {
 
     private static final String NAME = "[A-Za-z0-9][-A-Za-z0-9._]{0,62}";
     private static final String CLUSTER = "[a-zA-Z][a-zA-Z0-9_-]{0,62}";
@@ -149,6 +151,40 @@ public record AgentConfig(
                 SettingType.time(Setting.TRANSACTION_MAX_TIMEOUT.fallback()));
     }
 
+    /// With the default of `offsets-retention`.
+    public AgentConfig(
+            NodeConfig node,
+            InetSocketAddress rpcBind,
+            AdminPlace admin,
+            Optional<InetSocketAddress> probeBind,
+            TlsFiles server,
+            TlsFiles peer,
+            AccessFiles access,
+            TelemetryConfig telemetry,
+            Duration drainDelay,
+            int maxLogCopies,
+            Optional<KafkaConfig> kafka,
+            Duration replaceAfter,
+            Optional<Path> serviceAccount,
+            Duration transactionMaxTimeout) {
+        this(
+                node,
+                rpcBind,
+                admin,
+                probeBind,
+                server,
+                peer,
+                access,
+                telemetry,
+                drainDelay,
+                maxLogCopies,
+                kafka,
+                replaceAfter,
+                serviceAccount,
+                transactionMaxTimeout,
+                SettingType.time(Setting.OFFSETS_RETENTION.fallback()));
+    }
+
     /// The data directory.
     public Path data() {
         return node.consensus().directory();
@@ -185,7 +221,8 @@ public record AgentConfig(
                 SideSettings.kafka(settings, addresses),
                 settings.time(Setting.REPLACE_AFTER),
                 SideSettings.serviceAccount(settings),
-                SideSettings.transactionMaxTimeout(settings));
+                SideSettings.transactionMaxTimeout(settings),
+                SideSettings.offsetsRetention(settings));
     }
 
     private static NodeConfig node(Configuration settings, Addresses addresses) {

@@ -10,6 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLog;
 import proglog.consensus.ConsensusConfig;
+import proglog.consensus.EngineKind;
+import proglog.consensus.NodeConfig;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
 import proglog.console.Console;
@@ -26,6 +28,7 @@ import proglog.observability.MeteredLog;
 import proglog.observability.Telemetry;
 import proglog.security.Authorizer;
 import proglog.security.Security;
+import proglog.storage.SegmentedLogConfig;
 
 /// Wires the broker on top of a node's default log: topics, the services for clients with their
 /// permissions, backups, the balancer and Kafka's port. An [Agent] and a [DevNode] join a cluster
@@ -60,6 +63,22 @@ final class Broker {
         this.metered = MeteredLog.over(log, telemetry);
     }
 
+    /// The configuration with which the default log of `node` must start. Its age limit begins once
+    /// the catalogue has said whether a restore holds it back.
+    static NodeConfig withoutAgeLimit(NodeConfig node) {
+        ConsensusConfig raft = node.consensus();
+        return node.engine() != EngineKind.JRAFT // the others reject an age limit
+                ? node
+                : new NodeConfig(
+                        node.clusterId(),
+                        raft.withRetention(raft.retainBytes(), SegmentedLogConfig.FOREVER),
+                        node.engine(),
+                        node.membership(),
+                        node.raftBind(),
+                        node.expected(),
+                        node.leavesOnStop());
+    }
+
     /// Starts the node's replicas, and returns the services for clients. Call this first.
     List<BindableService> start(AgentConfig config, Health health) throws IOException {
         ConsensusConfig raft = config.node().consensus();
@@ -69,6 +88,7 @@ final class Broker {
                 parts.add(logs, NamedLogs::close)
                         .start(log, network, raft, replicas, rules, telemetry, BackupService::open);
         logs.topics().transactions().limitTimeout(config.transactionMaxTimeout());
+        logs.topics().expiry().retainOffsets(config.offsetsRetention());
         Map<String, String> common = CommonSettings.of(config);
         logs.expectOnAllNodes(() -> common);
         logs.watchLimits(new ProcessLimits()::usage);
@@ -79,6 +99,7 @@ final class Broker {
                 logs.clusterService(),
                 topics,
                 logs.balancerService(rules),
+                logs.topics().expiry().service(rules),
                 logs.accessService(rules),
                 BackupService.open(log.consensus(), config.data())
                         .with(new NamedBackups(logs, rules)));

@@ -51,6 +51,7 @@ final class CommonSettings {
                     values.put(
                             Setting.KAFKA_SSL_ENABLED_PROTOCOLS,
                             String.join(",", kafka.tls().protocols()));
+                    values.put(Setting.OFFSETS_RETENTION, time(config.offsetsRetention()));
                     values.put(Setting.KAFKA_AUTO_CREATE, kafka.autoCreatedPartitions());
                     values.put(
                             Setting.TRANSACTION_MAX_TIMEOUT, time(config.transactionMaxTimeout()));

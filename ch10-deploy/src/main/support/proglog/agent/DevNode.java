@@ -139,7 +139,7 @@ public final class DevNode {
 
     private ReplicatedLog lead(PeerNetwork network) throws IOException {
         StorageMetrics disk = StorageMetrics.in(telemetry);
-        ConsensusConfig raft = config.node().consensus().withDisk(disk);
+        ConsensusConfig raft = Broker.withoutAgeLimit(config.node()).consensus().withDisk(disk);
         ReplicatedLog log =
                 parts.add(
                         ReplicatedLog.join(

@@ -68,6 +68,19 @@ final class SideSettings {
         return time;
     }
 
+    // Kafka's clients are told the time as an int of minutes.
+    static Duration offsetsRetention(Configuration settings) {
+        Duration time = settings.time(Setting.OFFSETS_RETENTION);
+        long minutes = time.toMinutes();
+        settings.require(
+                minutes >= 1
+                        && minutes <= Integer.MAX_VALUE
+                        && time.equals(Duration.ofMinutes(minutes)),
+                Setting.OFFSETS_RETENTION,
+                "whole minutes from 1m to %sm, such as 45d".formatted(Integer.MAX_VALUE));
+        return time;
+    }
+
     static Optional<Path> serviceAccount(Configuration settings) {
         return settings.text(Setting.SERVICE_ACCOUNT_DIR).isBlank()
                 ? Optional.empty()

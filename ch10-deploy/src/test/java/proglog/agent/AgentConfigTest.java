@@ -126,6 +126,17 @@ final class AgentConfigTest {
     }
 
     @Test
+    void offsetsAreKeptForWholeMinutesAndAWeekByDefault() throws IOException {
+        assertThat(config(Map.of()).offsetsRetention()).hasDays(7);
+        assertThat(config(Map.of(Setting.OFFSETS_RETENTION, "44640m")).offsetsRetention())
+                .hasDays(31);
+        for (String wrong : List.of("0s", "90s", "2147483648m")) {
+            assertThatThrownBy(() -> config(Map.of(Setting.OFFSETS_RETENTION, wrong)))
+                    .hasMessageContainingAll("offsets-retention", "whole minutes from 1m");
+        }
+    }
+
+    @Test
     void theLongestTransactionTimeoutIsFromASecondToTwelveHours() throws IOException {
         assertThat(config(Map.of()).transactionMaxTimeout()).hasHours(12);
         for (String wrong : List.of("0s", "999ms", "12h1s")) {

@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Unzipped;
 import proglog.loadbalance.Proglog;
+import proglog.named.v1.DescribeHoldRequest;
+import proglog.named.v1.ExpiryGrpc;
+import proglog.named.v1.Hold;
 
 /// Opens the directory and restores the backup that commit 909aef46 wrote: batches as Kafka's
 /// client sent them, a compacted and a trimmed log, topic settings and a static member.
@@ -58,10 +61,24 @@ final class EarlierTopicsTest {
 
         try (TestAgents agents = TestAgents.in(folder)) {
             TestKafka kafka = new TestKafka(agents, List.of("a"));
+            agents.settings("a").put(Setting.OFFSETS_RETENTION, "1h");
             new Restore(agents.config("a")).from(folder.resolve("all.backup"));
             agents.start("a");
 
             assertHasTheTopics(agents, kafka, 10, 3);
+            try (Proglog root = agents.connect("root")) {
+                Hold hold =
+                        ExpiryGrpc.newBlockingStub(root.channel())
+                                .describeHold(DescribeHoldRequest.getDefaultInstance());
+                assertThat(hold.getUntilMillis()).isGreaterThan(System.currentTimeMillis());
+            }
+            try (Admin admin = kafka.admin("root")) {
+                int id = admin.describeCluster().controller().get().id();
+                var broker = new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(id));
+                assertThat(admin.describeConfigs(List.of(broker)).all().get().values())
+                        .map(settings -> settings.get("offsets.retention.minutes").value())
+                        .containsExactly("60");
+            }
         }
     }
 

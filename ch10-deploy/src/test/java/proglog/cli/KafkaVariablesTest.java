@@ -2,6 +2,7 @@ package proglog.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,6 +86,15 @@ final class KafkaVariablesTest {
         assertThat(variables.listeners())
                 .containsExactly(listener("A", 1, "k:1"), new Listener("B", 2, Optional.empty()));
         assertThat(variables.clusterId()).contains("x");
+    }
+
+    @Test
+    void readsTheRetentionOfOffsets() {
+        String name = "KAFKA_OFFSETS_RETENTION_MINUTES";
+
+        assertThat(new KafkaVariables(Map.of(name, "44640")).offsetsRetention()).contains("44640m");
+        assertThatThrownBy(new KafkaVariables(Map.of(name, "0"))::offsetsRetention)
+                .hasMessage(name + " is '0', but must be 1 to 2147483647");
     }
 
     @Test

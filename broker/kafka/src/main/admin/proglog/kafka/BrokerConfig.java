@@ -70,6 +70,12 @@ record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
                 setting("node.id", id, "The id of the node " + topics.self() + "."),
                 setting("num.partitions", Math.max(1, autoCreated), autoCreate),
                 setting(
+                        "offsets.retention.minutes",
+                        Math.toIntExact(topics.expiry().offsetsRetention().time().toMinutes()),
+                        DevAdvice.choose(
+                                "Set by the KAFKA_ variable of this name.",
+                                "Set by offsets-retention.")),
+                setting(
                         "offsets.topic.replication.factor",
                         replicas,
                         "Of the partition kafka:groups."),

@@ -1,24 +1,32 @@
 package proglog.kafka;
 
-import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import proglog.named.History;
+import proglog.named.OffsetsRetention;
+import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
+import proglog.named.v1.LogState;
+import proglog.security.LogText;
 
 /// Decides what becomes of a group without members. The times are stored with its commits and its
 /// last generation, so every coordinator comes to the same result.
 final class GroupExpiry {
 
-    private static final Duration UNUSED = Duration.ofMinutes(10); // then one without commits goes
-    private static final Duration ABANDONED = Duration.ofDays(7); // then any goes, as in Kafka
+    private static final int SHOWN_OFFSETS = 20;
 
     private GroupExpiry() {}
 
-    /// The change of `group` that is due at the time `millis`, if any.
+    /// The change of `group` that is due, if any.
     ///
     /// @param partitions the ids of all partitions that exist
-    static Optional<Group.Builder> due(Group group, Set<Long> partitions, long millis) {
+    static Optional<Group.Builder> due(
+            Group group, Set<Long> partitions, Predicate<Group> hasExpired) {
         Group.Builder change = Group.newBuilder().setName(group.getName());
         // What an earlier version has stored has no time. It gets one by being stored again.
         if (group.hasGeneration() && group.getGeneration().getMillis() == 0) {
@@ -35,17 +43,36 @@ final class GroupExpiry {
         if (change.hasGeneration() || change.getCommitsCount() + change.getForgottenCount() > 0) {
             return Optional.of(change);
         }
-        long used =
-                group.getCommitsMap().values().stream()
-                        .mapToLong(Commit::getMillis)
-                        .reduce(group.getGeneration().getMillis(), Math::max);
-        long kept =
-                group.getCommitsMap().values().stream()
-                        .mapToLong(commit ->
-                                Math.max(ABANDONED.toMillis(), commit.getRetentionMillis()))
-                        .max()
-                        .orElse(UNUSED.toMillis());
-        return millis - used >= kept ? Optional.of(change.setIsDeleted(true)) : Optional.empty();
+        return hasExpired.test(group) ? Optional.of(change.setIsDeleted(true)) : Optional.empty();
+    }
+
+    /// The line of the server log for the expiry of `group`. It has the offsets, so that an
+    /// operator can commit them again.
+    static String describe(Group group, CatalogueState all) {
+        String expiry =
+                "the consumer group '%s' has expired, without a member or a commit since %s"
+                        .formatted(
+                                LogText.of(group.getName()),
+                                OffsetsRetention.lastUse(group).truncatedTo(ChronoUnit.SECONDS));
+        if (group.getCommitsCount() == 0) {
+            return expiry + "; it had no offsets";
+        }
+        String offsets =
+                all.getLogsMap().values().stream()
+                        .filter(partition -> group.containsCommits(partition.getId()))
+                        .sorted(Comparator.comparing(LogState::getName))
+                        .limit(SHOWN_OFFSETS)
+                        .map(partition -> {
+                            Commit commit = group.getCommitsOrThrow(partition.getId());
+                            return "%s at %s"
+                                    .formatted(
+                                            partition.getName(),
+                                            History.of(partition).current(commit).getOffset());
+                        })
+                        .collect(Collectors.joining(", "));
+        int more = group.getCommitsCount() - SHOWN_OFFSETS;
+        return "%s; its offsets are deleted: %s%s; raise the setting offsets-retention to keep offsets longer"
+                .formatted(expiry, offsets, more > 0 ? " and %s more".formatted(more) : "");
     }
 
     /// `change` with the time `millis` on all that it stores.

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import proglog.Deadline;
 import proglog.named.GroupStore;
+import proglog.named.OffsetsRetention;
 import proglog.named.Topics;
 import proglog.named.Transactions;
 import proglog.named.v1.CatalogueState;
@@ -18,6 +19,7 @@ record GroupSource(
         Supplier<Optional<GroupStore>> led,
         Supplier<CatalogueState> catalogue,
         Runnable refresh,
+        Supplier<OffsetsRetention> retention,
         Optional<Transactions> transactions) {
 
     static GroupSource of(Topics topics) {
@@ -25,6 +27,7 @@ record GroupSource(
                 topics::ledGroups,
                 topics::catalogue,
                 () -> topics.refresh(Deadline.never()),
+                topics.expiry()::offsetsRetention,
                 Optional.of(topics.transactions()));
     }
 }

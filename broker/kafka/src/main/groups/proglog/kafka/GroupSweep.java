@@ -7,7 +7,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import proglog.Deadline;
+import proglog.named.OffsetsRetention;
+import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Group;
 import proglog.named.v1.LogState;
 
@@ -15,6 +19,7 @@ import proglog.named.v1.LogState;
 /// the coordinator's lock in between.
 record GroupSweep(Coordinator coordinator, GroupSource source) {
 
+    private static final Logger logger = LoggerFactory.getLogger(GroupSweep.class);
     private static final int SWEPT_AT_ONCE = 100;
 
     void run() {
@@ -44,20 +49,33 @@ record GroupSweep(Coordinator coordinator, GroupSource source) {
         CompletableFuture<?>[] changes =
                 coordinator.with(led ->
                         due.entrySet().stream()
-                                .flatMap(one -> led.expire(one.getKey(), one.getValue()))
+                                .flatMap(one -> store(led, one.getKey(), one.getValue()))
                                 .toArray(CompletableFuture[]::new));
         Deadline.after(Limits.PATIENCE).await(CompletableFuture.allOf(changes));
     }
 
+    // The thread that applies must not write the server log.
+    private Stream<CompletableFuture<?>> store(
+            Coordinator.Term led, Group seen, Group.Builder change) {
+        Stream<CompletableFuture<?>> stored = led.expire(seen, change);
+        if (!change.getIsDeleted()) {
+            return stored;
+        }
+        Runnable log =
+                () -> logger.info("{}", GroupExpiry.describe(seen, source.catalogue().get()));
+        return stored.map(done -> done.thenRunAsync(log, Thread::startVirtualThread));
+    }
+
     private Map<Group, Group.Builder> due(List<Group> seen) {
+        CatalogueState all = source.catalogue().get();
+        OffsetsRetention retention = source.retention().get();
         Set<Long> partitions =
-                source.catalogue().get().getLogsMap().values().stream()
-                        .map(LogState::getId)
-                        .collect(Collectors.toSet());
+                all.getLogsMap().values().stream().map(LogState::getId).collect(Collectors.toSet());
         long millis = System.currentTimeMillis();
         Map<Group, Group.Builder> due = new HashMap<>();
         for (Group group : seen) {
-            GroupExpiry.due(group, partitions, millis).ifPresent(change -> due.put(group, change));
+            GroupExpiry.due(group, partitions, one -> retention.hasExpired(one, all, millis))
+                    .ifPresent(change -> due.put(group, change));
         }
         return due;
     }

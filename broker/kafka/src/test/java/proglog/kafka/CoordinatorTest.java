@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +23,8 @@ import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import proglog.LoggedLines;
+import proglog.named.OffsetsRetention;
 import proglog.named.ScriptedGroups;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Commit;
@@ -39,12 +44,14 @@ final class CoordinatorTest {
     private final CatalogueState.Builder catalogue =
             CatalogueState.newBuilder().putLogs("orders", ORDERS);
     private Runnable onRefresh = () -> {};
+    private OffsetsRetention retention = OffsetsRetention.DEFAULT;
     private final Coordinator coordinator =
             new Coordinator(
                     new GroupSource(
                             () -> Optional.of(log.store()),
                             catalogue::build,
                             () -> onRefresh.run(),
+                            () -> retention,
                             Optional.empty()));
 
     CoordinatorTest() {
@@ -284,6 +291,49 @@ final class CoordinatorTest {
 
         assertThat(log.store().groups()).containsOnlyKeys(GROUP, "woken");
         assertThat(log.store().groups().values()).noneMatch(group -> group.containsCommits(99));
+    }
+
+    @Test
+    void keepsOffsetsAsLongAsTheSettingSaysAndLogsTheirExpiry() {
+        Instant used = Instant.now().minus(Duration.ofDays(31)).truncatedTo(ChronoUnit.SECONDS);
+        Commit commit = Commit.newBuilder().setOffset(42).setMillis(used.toEpochMilli()).build();
+        store(Group.newBuilder().setName("monthly").putCommits(7, commit));
+        log.commitAtOnce();
+        retention = new OffsetsRetention(Duration.ofDays(32));
+        coordinator.sweep();
+        assertThat(log.store().groups()).containsKey("monthly");
+
+        try (LoggedLines server = LoggedLines.of(GroupSweep.class.getName())) {
+            retention = new OffsetsRetention(Duration.ofDays(30));
+            coordinator.sweep();
+
+            assertThat(log.store().groups()).doesNotContainKey("monthly");
+            assertThat(server.lines())
+                    .containsOnlyOnce(
+                            "INFO the consumer group 'monthly' has expired, without a member or a commit since %s; its offsets are deleted: orders at 42; raise the setting offsets-retention to keep offsets longer"
+                                    .formatted(used));
+        }
+    }
+
+    @Test
+    void offsetsDoNotAgeInABackupOrExpireDuringTheHold() {
+        long now = System.currentTimeMillis();
+        long day = Duration.ofDays(1).toMillis();
+        storeCommit("recent", 7, now - 36 * day);
+        storeCommit("due", 7, now - 38 * day);
+        log.commitAtOnce();
+        var clock = catalogue.getRegistryBuilder().getAgeClockBuilder();
+        clock.setHeldUntilMillis(now + day)
+                .addPausesBuilder()
+                .setFromMillis(now - 30 * day)
+                .setUntilMillis(now);
+
+        coordinator.sweep();
+        assertThat(log.store().groups()).containsOnlyKeys(GROUP, "recent", "due");
+
+        clock.clearHeldUntilMillis();
+        coordinator.sweep();
+        assertThat(log.store().groups()).containsOnlyKeys(GROUP, "recent");
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import proglog.named.OffsetsRetention;
 import proglog.named.ScriptedGroups;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Generation;
@@ -42,6 +43,7 @@ final class EpochGroupsTest {
                             () -> Optional.of(log.store()),
                             catalogue::build,
                             () -> {},
+                            () -> OffsetsRetention.DEFAULT,
                             Optional.empty()));
 
     EpochGroupsTest() {

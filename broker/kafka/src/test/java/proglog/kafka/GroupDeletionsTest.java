@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.named.OffsetsRetention;
 import proglog.named.ScriptedGroups;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Commit;
@@ -37,6 +38,7 @@ final class GroupDeletionsTest {
                             () -> Optional.of(log.store()),
                             CatalogueState::getDefaultInstance,
                             () -> {},
+                            () -> OffsetsRetention.DEFAULT,
                             Optional.empty()));
     private final String protocol;
 

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import proglog.named.OffsetsRetention;
+import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Group;
@@ -16,7 +18,12 @@ final class GroupExpiryTest {
     private static final Commit COMMIT = Commit.newBuilder().setOffset(5).build();
 
     private static Optional<Group.Builder> due(Group group, long millis) {
-        return GroupExpiry.due(group, Set.of(1L), millis);
+        return GroupExpiry.due(
+                group,
+                Set.of(1L),
+                one ->
+                        OffsetsRetention.DEFAULT.hasExpired(
+                                one, CatalogueState.getDefaultInstance(), millis));
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import proglog.named.GroupStore;
 import proglog.named.Holder;
 import proglog.named.Holdings.Claim;
+import proglog.named.OffsetsRetention;
 import proglog.named.ScriptedGroups;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Commit;
@@ -33,6 +34,7 @@ final class GroupRoomTest {
                         () -> Optional.of(store),
                         CatalogueState::getDefaultInstance,
                         () -> {},
+                        () -> OffsetsRetention.DEFAULT,
                         Optional.empty()));
     }
 

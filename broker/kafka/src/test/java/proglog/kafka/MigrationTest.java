@@ -27,6 +27,7 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import proglog.named.OffsetsRetention;
 import proglog.named.ScriptedGroups;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Generation;
@@ -51,6 +52,7 @@ final class MigrationTest {
                             () -> Optional.of(log.store()),
                             catalogue::build,
                             () -> {},
+                            () -> OffsetsRetention.DEFAULT,
                             Optional.empty()));
 
     MigrationTest() {

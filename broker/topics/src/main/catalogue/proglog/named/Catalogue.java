@@ -49,6 +49,10 @@ final class Catalogue {
         return shared;
     }
 
+    AgeClock ageClock() {
+        return AgeClock.of(state);
+    }
+
     /// Whether the node with this `report` knows of a later change of topics or of the registry.
     boolean isBehind(NodeReport report) {
         CatalogueState own = state;
@@ -87,6 +91,11 @@ final class Catalogue {
     /// The catalogue after `change`, which is the entry at `index`.
     static CatalogueState after(CatalogueState before, Change change, long index) {
         CatalogueState.Builder after = before.toBuilder();
+        if (change.hasStopsClockMillis()) {
+            AgeClock stopped = AgeClock.of(before).stopped(change.getStopsClockMillis());
+            after.getRegistryBuilder().setAgeClock(stopped.state()).setRevision(index);
+            return after.setFormat(Math.max(before.getFormat(), change.getFormat())).build();
+        }
         if (change.hasRegistry()) {
             return after.setRegistry(
                             RegistryChanges.after(
@@ -254,7 +263,10 @@ final class Catalogue {
     private static Change decode(ByteBuffer command) {
         try {
             Change change = Change.parseFrom(command);
-            if (!isAboutPartitions(change) && !change.hasReseed() && !change.hasRegistry()) {
+            if (!isAboutPartitions(change)
+                    && !change.hasReseed()
+                    && !change.hasRegistry()
+                    && !change.hasStopsClockMillis()) {
                 throw new CorruptLogException("a change of the catalogue is of a later version");
             }
             return change;

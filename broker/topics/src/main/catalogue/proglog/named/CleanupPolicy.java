@@ -1,8 +1,12 @@
 package proglog.named;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import proglog.consensus.ConsensusConfig;
 import proglog.named.v1.LogState;
 import proglog.storage.SegmentedLogConfig;
@@ -11,11 +15,13 @@ import proglog.storage.SegmentedLogConfig;
 ///
 /// @param retainBytes the size limit of retention, or [Long#MAX_VALUE] for no limit
 /// @param tombstoneRetention how long a tombstone is kept after the first cleaning that saw it
+/// @param tombstoneAge the same as the [AgeClock] has it, which only the deletion heeds
 record CleanupPolicy(
         boolean compacts,
         long retainBytes,
         Duration retainAge,
         Duration tombstoneRetention,
+        Duration tombstoneAge,
         Duration minLag,
         Duration maxLag,
         double minDirtyRatio,
@@ -33,6 +39,7 @@ record CleanupPolicy(
         boolean compacts = settings.compacts();
         boolean deletes = settings.deletes();
         long chosenBytes = Math.max(MIN_SEGMENT_BYTES, settings.number("segment.bytes"));
+        Duration tombstones = Duration.ofMillis(settings.number("delete.retention.ms"));
         return new CleanupPolicy(
                 compacts,
                 deletes && partition.getRetainBytes() != 0
@@ -41,12 +48,36 @@ record CleanupPolicy(
                 deletes && partition.getRetainMillis() != 0
                         ? Duration.ofMillis(partition.getRetainMillis())
                         : SegmentedLogConfig.FOREVER,
-                Duration.ofMillis(settings.number("delete.retention.ms")),
+                tombstones,
+                tombstones,
                 Duration.ofMillis(settings.number("min.compaction.lag.ms")),
                 Duration.ofMillis(settings.number("max.compaction.lag.ms")),
                 Double.parseDouble(settings.text("min.cleanable.dirty.ratio")),
                 Duration.ofMillis(settings.number("segment.ms")),
                 compacts ? Math.min(segmentBytes, chosenBytes) : segmentBytes);
+    }
+
+    /// This policy with the age limits that `clock` puts in force at the time `millis`. Without a
+    /// minimum lag, compaction removes a superseded record whatever its age.
+    CleanupPolicy by(AgeClock clock, long millis) {
+        return new CleanupPolicy(
+                compacts,
+                retainBytes,
+                clock.limit(retainAge, millis),
+                tombstoneRetention,
+                compacts ? clock.limit(tombstoneRetention, millis) : tombstoneRetention,
+                minLag.isZero() ? minLag : clock.limit(minLag, millis),
+                maxLag,
+                minDirtyRatio,
+                segmentAge,
+                segmentBytes);
+    }
+
+    /// When time alone may next change the result of [#by].
+    Optional<Instant> nextChange(AgeClock clock, long millis) {
+        return (compacts ? Stream.of(retainAge, tombstoneRetention, minLag) : Stream.of(retainAge))
+                .flatMap(age -> clock.nextChange(age, millis).stream())
+                .min(Comparator.naturalOrder());
     }
 
     /// Whether retention deletes records by size or age.

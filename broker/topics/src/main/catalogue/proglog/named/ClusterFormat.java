@@ -51,6 +51,9 @@ final class ClusterFormat {
     /// A saved position names its holder, and an eviction of idempotent producers its principal.
     static final int SHARES = ALLOCATED_IDS;
 
+    /// The registry holds the [AgeClock].
+    static final int AGE_CLOCK = ALLOCATED_IDS;
+
     /// The newest format that this node reads.
     static final int OWN = ALLOCATED_IDS;
 

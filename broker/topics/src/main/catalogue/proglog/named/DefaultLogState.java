@@ -1,6 +1,7 @@
 package proglog.named;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -49,6 +50,11 @@ record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogEx
     @Override
     public Optional<String> obstacle() {
         return disk.obstacle();
+    }
+
+    @Override
+    public Duration ageLimit(Duration age, long endMillis) {
+        return catalogue.ageClock().limit(age, endMillis, System.currentTimeMillis());
     }
 
     @Override

@@ -46,6 +46,9 @@ final class RegistryChanges {
         if (after.getCancellations() != before.getCancellations()) {
             put.setCancellations(after.getCancellations());
         }
+        if (!after.getAgeClock().equals(before.getAgeClock())) {
+            put.setAgeClock(after.getAgeClock());
+        }
         return RegistryChange.newBuilder()
                 .setRevision(before.getRevision())
                 .setPut(put)
@@ -88,6 +91,9 @@ final class RegistryChanges {
         change.getDelete().getNodesMap().keySet().forEach(after::removeNodes);
         change.getDelete().getUsersMap().keySet().forEach(after::removeUsers);
         change.getDelete().getGroupsMap().keySet().forEach(after::removeGroups);
+        if (change.getPut().hasAgeClock()) {
+            after.clearAgeClock();
+        }
         return after.mergeFrom(change.getPut()).setRevision(index).build();
     }
 }

@@ -242,7 +242,7 @@ final class Cleaner {
     private long expiredMillis(CleanupPolicy policy) {
         boolean hasClockJumped = !retention.isOlder(clock.instant().minusSeconds(1), Duration.ZERO);
         return policy.compacts() && !hasClockJumped
-                ? Math.max(0, clock.millis() - policy.tombstoneRetention().toMillis())
+                ? Math.max(0, clock.millis() - policy.tombstoneAge().toMillis())
                 : 0;
     }
 

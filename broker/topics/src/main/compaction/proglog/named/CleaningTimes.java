@@ -48,9 +48,7 @@ record CleaningTimes(CleanupPolicy policy, Instant now) {
     private Optional<Duration> ofTombstones(CompactedPart part) {
         return policy.compacts() && part.tombstoneMillis() != Long.MAX_VALUE
                 ? Optional.of(
-                        left(
-                                Instant.ofEpochMilli(part.tombstoneMillis()),
-                                policy.tombstoneRetention()))
+                        left(Instant.ofEpochMilli(part.tombstoneMillis()), policy.tombstoneAge()))
                 : Optional.empty();
     }
 

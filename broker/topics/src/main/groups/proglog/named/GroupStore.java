@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.Deadline;
@@ -183,12 +184,8 @@ public final class GroupStore {
         }
         LiveGroup.Builder stored = LiveGroup.newBuilder().setGroup(group);
         roster(name).ifPresent(stored::setRoster);
-        return stored.setState(hasMembers(stored.getGroup()) ? STABLE : "Empty").build();
-    }
-
-    private boolean hasMembers(Group group) {
-        return group.getGeneration().getMembersCount() > 0
-                || roster(group.getName()).filter(one -> one.getMembersCount() > 0).isPresent();
+        return stored.setState(state.rosters.hasMembers(stored.getGroup()) ? STABLE : "Empty")
+                .build();
     }
 
     /// The positions of the groups in `partition`.
@@ -243,7 +240,7 @@ public final class GroupStore {
             throw Rejection.failedPrecondition(
                     "there is no consumer group '%s'".formatted(reset.getGroup()));
         }
-        if (hasMembers(group)) {
+        if (state.rosters.hasMembers(group)) {
             throw Rejection.failedPrecondition(
                     "the consumer group '%s' has members: stop them, and try again when their sessions have ended"
                             .formatted(group.getName()));
@@ -308,6 +305,10 @@ public final class GroupStore {
             var dated =
                     Generation.newBuilder().setProtocolType(CONSUMER).setMillis(change.getMillis());
             store(Group.newBuilder().setName(change.getName()).setGeneration(dated).build());
+        }
+
+        Stream<Group> all() {
+            return groups.values().stream().map(State::decode);
         }
 
         Rosters rosters() {

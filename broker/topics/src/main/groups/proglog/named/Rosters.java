@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import proglog.CorruptLogException;
+import proglog.named.v1.Group;
 import proglog.named.v1.Roster;
 import proglog.named.v1.RosterMember;
 
@@ -56,6 +57,12 @@ final class Rosters {
 
     Optional<Roster> find(String name) {
         return Optional.ofNullable(byName.get(name)).map(Stored::decode);
+    }
+
+    /// Whether `group` has members, in either protocol.
+    boolean hasMembers(Group group) {
+        return group.getGeneration().getMembersCount() > 0
+                || find(group.getName()).filter(one -> one.getMembersCount() > 0).isPresent();
     }
 
     void apply(Roster change) {

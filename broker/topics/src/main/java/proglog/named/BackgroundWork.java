@@ -22,6 +22,7 @@ record BackgroundWork(Routes routes, Topics topics, Parts parts) {
         parts.add(TransactionMetrics.show(meter, routes), BatchCallback::close);
         TransactionWatch watch = new TransactionWatch(routes, topics.transactionCalls());
         repeat("logs-transactions", TransactionWatch.TICK, watch::tick);
+        repeat("logs-expiry", Expiry.TICK, topics.expiry()::tick);
         run("logs-pinned", pinned::run);
         run("logs", routes.reconciler()::run);
         run("logs-cleaner", new CleanerThread(routes, meter)::run);

@@ -1,8 +1,6 @@
 package proglog.named;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,11 +11,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.LogRecord;
-import proglog.OffsetRange;
 import proglog.consensus.ConsensusConfig;
-import proglog.consensus.StateMachine;
 import proglog.consensus.jraft.JRaftGroups;
-import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.Relocation;
 import proglog.grpc.RejectedException;
 import proglog.loadbalance.FanOut;
@@ -62,33 +57,13 @@ public record StoppedLogs(ConsensusConfig node) {
 
     /// Lines that list the users and rules in the node's files; none if it has neither.
     public List<String> access() throws IOException {
-        Catalogue catalogue = new Catalogue(() -> {});
-        new NodeFiles(node.directory())
-                .replay(
-                        node,
-                        new DefaultLogState(catalogue, new DiskAdmission())
-                                .beside(new NoRecords()));
-        Registry all = catalogue.state().getRegistry();
+        Registry all = StoppedState.catalogue(node).getRegistry();
         return Stream.concat(
                         all.getUsersMap().keySet().stream().sorted().map("user "::concat),
                         RuleLines.show(all.getRulesList()).stream()
                                 .map(line -> "rule " + RuleLines.text(line))
                                 .sorted())
                 .toList();
-    }
-
-    private record NoRecords() implements StateMachine<OffsetRange> {
-
-        @Override
-        public OffsetRange apply(long index, Bytes command) {
-            return new OffsetRange(0, 0);
-        }
-
-        @Override
-        public void snapshot(OutputStream target) {}
-
-        @Override
-        public void restore(InputStream source) {}
     }
 
     private Bytes command(Reseed.Builder seed) {

@@ -32,6 +32,7 @@ public final class Topics {
     private final TransactionRoutes transactionCalls;
     private final Transactions transactions;
     private final PinnedSnapshots pinned;
+    private final Expiry expiry;
     private final ProducerIds producers = new ProducerIds();
 
     /// A node of the cluster.
@@ -81,6 +82,7 @@ public final class Topics {
         this.transactionCalls = new TransactionRoutes(routes, this::newProducerId);
         this.transactions = new Transactions(routes, transactionCalls);
         this.pinned = pinned;
+        this.expiry = new Expiry(routes);
     }
 
     /// Snapshots of all logs at one moment during this call, for a backup; empty if a node is of an
@@ -88,6 +90,11 @@ public final class Topics {
     /// runs on this thread whenever the search has advanced, and may end it by throwing.
     public Optional<Moment> moment(Runnable onProgress) {
         return Moment.take(new BackupSources(routes, pinned), onProgress);
+    }
+
+    /// The hold on deletion by age, and the retention of offsets.
+    public Expiry expiry() {
+        return expiry;
     }
 
     TransactionRoutes transactionCalls() {

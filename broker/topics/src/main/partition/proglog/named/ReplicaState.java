@@ -7,6 +7,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,7 @@ final class ReplicaState implements LogExtension {
     private volatile Optional<LogCleaning> cleaning = Optional.empty(); // set once, by started
     private volatile Optional<RetainedRecords> records = Optional.empty(); // set once, by records
     private volatile CleanupPolicy policy; // written by configure
+    private volatile AgeClock ageClock = AgeClock.RUNNING; // the same
     private volatile long trimmed; // written by trimTo
     private volatile boolean hasKafkaBatches; // written by the apply thread
 
@@ -116,8 +118,16 @@ final class ReplicaState implements LogExtension {
         return records.map(RetainedRecords::compactedEnd).orElse(0L);
     }
 
-    void configure(CleanupPolicy changed) {
-        policy = changed;
+    /// Puts the `chosen` policy in force, with the age limits that `clock` has now.
+    void configure(CleanupPolicy chosen, AgeClock clock) {
+        sequences.use(clock);
+        ageClock = clock;
+        policy = chosen.by(clock, System.currentTimeMillis());
+    }
+
+    @Override
+    public Duration ageLimit(Duration age, long endMillis) {
+        return ageClock.limit(age, endMillis, System.currentTimeMillis());
     }
 
     @Override

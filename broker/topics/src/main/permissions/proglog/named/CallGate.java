@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import proglog.logs.v1.LogsGrpc;
 import proglog.named.v1.BalancerGrpc;
+import proglog.named.v1.ExpiryGrpc;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
@@ -50,12 +51,16 @@ record CallGate(ClusterAcl acl) implements Authorizer, ServerInterceptor {
                 .orElse(EVERYTHING);
     }
 
-    // The balancer moves the partitions of all topics. The other services have the default log.
+    // The balancer and the hold on expiry are about all topics. The other services have the default
+    // log.
     private static String partition(String method, Metadata headers) {
         if (method.startsWith(LogsGrpc.SERVICE_NAME + "/")) {
             return Calls.of(headers).name();
         }
-        return method.startsWith(BalancerGrpc.SERVICE_NAME + "/") ? Permission.ANY_NAME : "";
+        return method.startsWith(BalancerGrpc.SERVICE_NAME + "/")
+                        || method.startsWith(ExpiryGrpc.SERVICE_NAME + "/")
+                ? Permission.ANY_NAME
+                : "";
     }
 
     @Override

@@ -53,7 +53,7 @@ public enum Need {
     ANY_RULE(
             """
             cluster.v1.Cluster/WatchServers logs.v1.Logs/{ListLogs,ListGroups,DeleteGroup}
-            named.v1.Access/{ListAccess,CheckAccess}
+            named.v1.Access/{ListAccess,CheckAccess} named.v1.Expiry/DescribeHold
             """,
             anyRule()),
 
@@ -116,9 +116,11 @@ public enum Need {
     /// first.
     GROW_TOPIC("CreatePartitions logs.v1.Logs/CreateLog", on(RESOURCE_TOPIC, OPERATION_ALTER)),
 
-    /// Changes a topic's settings.
+    /// Changes a topic's settings. A change of the hold on deletion by age needs this on all
+    /// topics.
     CONFIGURE_TOPIC(
-            "AlterConfigs IncrementalAlterConfigs logs.v1.Logs/ConfigureLog",
+            "AlterConfigs IncrementalAlterConfigs logs.v1.Logs/ConfigureLog"
+                    + " named.v1.Expiry/SetHold",
             on(RESOURCE_TOPIC, OPERATION_ALTER_CONFIGS)),
 
     /// Deletes a topic.

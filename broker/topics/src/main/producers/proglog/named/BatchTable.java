@@ -3,6 +3,7 @@ package proglog.named;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -32,7 +33,10 @@ final class BatchTable {
     /// The most memory that a remembered batch takes.
     static final long BYTES_OF_A_BATCH = 64;
 
-    private static final int KEPT_HOURS = 24; // Kafka's producer.id.expiration.ms
+    /// Kafka's `producer.id.expiration.ms`.
+    static final Duration KEPT = Duration.ofDays(1);
+
+    private static final int KEPT_HOURS = (int) KEPT.toHours();
     private static final int WIDTH = 4; // longs
     private static final int MIN_SLOTS = 16;
 

@@ -3,6 +3,7 @@ package proglog.named;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -66,6 +67,7 @@ final class Sequences {
     private long term; // of those
     private long horizon; // a producer up to this id may have appended without being remembered
     private int warnedHour;
+    private volatile AgeClock clock = AgeClock.RUNNING; // written by use
 
     private record Sent(
             short epoch, int sequence, int count, CompletableFuture<OffsetRange> offsets) {
@@ -101,7 +103,7 @@ final class Sequences {
             long millis,
             Supplier<CompletableFuture<OffsetRange>> proposal) {
         Sent batch = new Sent(stamp.epoch(), stamp.sequence(), count, new CompletableFuture<>());
-        Optional<Sent> earlier = admit(in, stamp.producer(), batch, BatchTable.hour(millis));
+        Optional<Sent> earlier = admit(in, stamp.producer(), batch, expiryHour(millis));
         if (earlier.isPresent()) {
             return earlier.get().offsets().copy();
         }
@@ -279,12 +281,25 @@ final class Sequences {
 
     /// Records that the partition has applied an append with the time `millis`.
     synchronized void expire(long millis) {
-        applied.expire(BatchTable.hour(millis), this::forgot);
+        if (!clock.isHeld(millis)) {
+            applied.expire(expiryHour(millis), this::forgot);
+        }
+    }
+
+    /// Lets batches expire by `changed`.
+    void use(AgeClock changed) {
+        clock = changed;
+    }
+
+    // The hour of `millis`, less the time that does not count towards the age of a batch.
+    private int expiryHour(long millis) {
+        Duration uncounted = clock.limit(BatchTable.KEPT, millis).minus(BatchTable.KEPT);
+        return BatchTable.hour(millis - uncounted.toMillis());
     }
 
     /// Who holds the memory of the producers at `millis`; none if the next append frees memory.
     synchronized Holdings holdings(long millis) {
-        return applied.isDue(BatchTable.hour(millis)) ? new Holdings() : applied.holdings();
+        return applied.isDue(expiryHour(millis)) ? new Holdings() : applied.holdings();
     }
 
     private static Sent stored(Row row) {

@@ -164,6 +164,7 @@ final class Reconciler {
     // The partitions that events and the catalogue's changes concern.
     private Set<Long> changes(Agenda.Due due) {
         int format = all.getFormat();
+        AgeClock clock = AgeClock.of(all);
         List<ClusterNode> before = nodes;
         all = node.catalogue().state();
         nodes = node.reports().nodes();
@@ -173,7 +174,10 @@ final class Reconciler {
             keep(id);
             ids.add(id);
         }
-        if (due.haveAllChanged() || format != all.getFormat() || !nodes.equals(before)) {
+        if (due.haveAllChanged()
+                || format != all.getFormat()
+                || !clock.equals(AgeClock.of(all))
+                || !nodes.equals(before)) {
             ids.addAll(replicas.keySet());
         }
         return ids;

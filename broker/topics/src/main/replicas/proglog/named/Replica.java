@@ -57,6 +57,8 @@ final class Replica implements AutoCloseable {
     private final Map<Values, Supplier<Map<String, ServerMethodDefinition<?, ?>>>> methods =
             new EnumMap<>(Values.class);
     private Deadline nextEntry = Deadline.after(Duration.ZERO); // by the reconciler's thread
+    private CleanupPolicy chosen; // by the topic's settings; by the reconciler's thread
+    private Optional<Instant> policyEnd = Optional.empty(); // by the same thread
     private volatile LogState
             configured; // whose retention the engine has; by the reconciler's thread
 
@@ -84,6 +86,7 @@ final class Replica implements AutoCloseable {
         this.node = node;
         this.raft = state.engine();
         this.configured = opened;
+        this.chosen = node.policy(opened);
         this.opened = opened;
         this.ticket = ticket;
         this.log = partition.log();
@@ -105,7 +108,7 @@ final class Replica implements AutoCloseable {
             PeerNetwork group =
                     parts.add(node.network().group(Assignments.group(state)), PeerNetwork::close);
             ReplicaState replicated = new ReplicaState(state, node.admission());
-            replicated.configure(node.policy(state));
+            replicated.configure(node.policy(state), node.catalogue().ageClock());
             parts.add(
                     replicated, ReplicaState::wake); // waiting fetches then find the replica closed
             ReplicatedLog log =
@@ -146,7 +149,7 @@ final class Replica implements AutoCloseable {
                                     Cleaner::close),
                             parts);
             opened.awaitTrims();
-            JRaftGroups.changeRetention(opened.raft, node.config(state));
+            opened.changeRetention();
             for (Values values : Values.values()) {
                 opened.serve(
                         values,
@@ -221,9 +224,16 @@ final class Replica implements AutoCloseable {
     /// reconciler's thread.
     void configure(LogState now) {
         if (now.getRevision() != configured.getRevision()) {
-            state.configure(node.policy(now));
-            JRaftGroups.changeRetention(raft, node.config(now));
+            chosen = node.policy(now);
             configured = now;
+        }
+        CleanupPolicy before = state.policy();
+        AgeClock clock = node.catalogue().ageClock();
+        // This comes first, so that no change falls between the policy and its end.
+        policyEnd = chosen.nextChange(clock, System.currentTimeMillis());
+        state.configure(chosen, clock);
+        if (!state.policy().equals(before)) {
+            changeRetention();
         }
         awaitTrims();
         partition.start().advance(cleaner.retention()::expiredOffset);
@@ -238,6 +248,16 @@ final class Replica implements AutoCloseable {
             nextEntry = Deadline.after(Duration.ofSeconds(1));
             BackgroundThread.once("log-entry", state.cleaning()::proposeEntry);
         }
+    }
+
+    /// When time alone changes the age limits that [#configure] has applied.
+    Optional<Instant> policyEnd() {
+        return policyEnd;
+    }
+
+    private void changeRetention() {
+        JRaftGroups.changeRetention(
+                raft, state.policy().applyTo(ReplicaContext.config(node.config(), opened.getId())));
     }
 
     /// Whether it leads, and has expired records.

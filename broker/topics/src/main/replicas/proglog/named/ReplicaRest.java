@@ -76,7 +76,8 @@ final class ReplicaRest {
         Optional<Instant> alarm =
                 Stream.of(
                                 replica.replicated().cleaning().nextExpiry(),
-                                replica.cleaner().nextStep())
+                                replica.cleaner().nextStep(),
+                                replica.policyEnd())
                         .flatMap(Optional::stream)
                         .min(Comparator.naturalOrder());
         if (alarm.isPresent()) {

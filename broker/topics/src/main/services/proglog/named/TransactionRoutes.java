@@ -64,6 +64,7 @@ final class TransactionRoutes extends TransactionCallsGrpc.TransactionCallsImplB
                         state.history().epoch(),
                         producerIds,
                         InstantSource.system(),
+                        routes.node().catalogue()::ageClock,
                         TransactionRoom.MAX_BYTES),
                 state.transactionalIds(),
                 new Deliveries(this::deliver));

@@ -1,13 +1,17 @@
 package proglog.named;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import proglog.loadbalance.FanOut;
 import proglog.named.v1.TransactionState;
+import proglog.security.LogText;
 
 /// Deletes idle transactional ids. Thread-safe.
 ///
@@ -20,13 +24,20 @@ record IdleIds(
         BiConsumer<String, Function<Transaction, TransactionState>> change,
         Consumer<List<String>> remember) {
 
+    private static final Logger logger = LoggerFactory.getLogger(IdleIds.class);
     private static final int AT_ONCE = 64;
 
     /// Deletes the ids that have expired, and evicts others if room is short.
-    void sweep() {
-        delete(
-                store.all().stream().filter(deletedBy(Transaction::expire)).toList(),
-                Transaction::expire);
+    void sweep(AgeClock clock) {
+        Function<Transaction, TransactionState> expire = one -> one.expire(clock);
+        List<TransactionState> due = store.all().stream().filter(deletedBy(expire)).toList();
+        try {
+            delete(due, expire);
+        } finally {
+            due.stream()
+                    .filter(one -> store.find(one.getId()).getPhase() == Transaction.DEAD)
+                    .forEach(IdleIds::logExpiry);
+        }
         if (room.isCrowded()) {
             evict();
         }
@@ -44,6 +55,13 @@ record IdleIds(
             delete(surplus, Transaction::evict);
             room.evicted(surplus);
         }
+    }
+
+    private static void logExpiry(TransactionState expired) {
+        logger.info(
+                "the transactional id '{}' has expired; its last use was at {}",
+                LogText.of(expired.getId()),
+                TimeText.of(Instant.ofEpochMilli(expired.getMillis())));
     }
 
     private Predicate<TransactionState> deletedBy(Function<Transaction, TransactionState> rule) {

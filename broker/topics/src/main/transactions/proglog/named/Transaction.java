@@ -194,8 +194,8 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     }
 
     /// Deletes the id if it has been idle for a week.
-    TransactionState expire() {
-        return deletedAfter(EXPIRY.toMillis());
+    TransactionState expire(AgeClock clock) {
+        return deletedAfter(clock.limit(EXPIRY, millis).toMillis());
     }
 
     /// Deletes the id to make room, unless its producer may still need it.

@@ -78,6 +78,7 @@ final class TransactionCoordinator {
             int logEpoch,
             LongSupplier producerIds,
             InstantSource clock,
+            Supplier<AgeClock> ageClock,
             long maxBytes) {}
 
     /// Runs a proposal, or rejects it. It must not wait for the result.
@@ -379,7 +380,7 @@ final class TransactionCoordinator {
                         this::rules,
                         (id, rule) -> change(id, rule, Deadline.never()),
                         this::rememberEviction)
-                .sweep();
+                .sweep(host.ageClock().get());
     }
 
     private void rememberEviction(List<String> ids) {

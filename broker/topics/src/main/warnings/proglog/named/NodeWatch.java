@@ -74,7 +74,8 @@ final class NodeWatch {
                         cpuWait.mean(),
                         failures.increase(),
                         lacksZone(node),
-                        reachFaults.get());
+                        reachFaults.get(),
+                        node.catalogue().ageClock().heldUntil(System.currentTimeMillis()));
         Map<String, String> found = new HashMap<>();
         for (Warning warning : Warning.values()) {
             warning.of(vitals).ifPresent(sentence -> found.put(warning.label(), sentence));

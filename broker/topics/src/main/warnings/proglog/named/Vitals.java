@@ -1,6 +1,7 @@
 package proglog.named;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,13 +11,15 @@ import java.util.Optional;
 /// @param failedLogins within the last five minutes
 /// @param lacksZone whether the node has no zone, although another node has one
 /// @param reachFaults what [ReachCheck] has found
+/// @param heldUntil the end of the hold on deletion by age, if there is one
 record Vitals(
         Disk disk,
         List<Usage> limits,
         Duration cpuWait,
         long failedLogins,
         boolean lacksZone,
-        List<String> reachFaults) {
+        List<String> reachFaults,
+        Optional<Instant> heldUntil) {
 
     /// @param room the bytes that appends may still take
     /// @param timeLeft until there is no room; empty unless the room shrinks steadily

@@ -13,6 +13,7 @@ enum Warning {
     LIMIT_NEAR,
     OVERLOADED,
     FAILED_LOGINS,
+    EXPIRY_HELD,
     ZONE_MISSING,
     UNREACHABLE;
 
@@ -46,6 +47,11 @@ enum Warning {
                             node.failedLogins() >= BURST_OF_LOGINS,
                             "has rejected %s log-ins within five minutes; its audit log names the users and their addresses"
                                     .formatted(node.failedLogins()));
+            case EXPIRY_HELD ->
+                    node.heldUntil()
+                            .map(until ->
+                                    "deletes nothing by age until %s; proglog topic expiry extends or releases this hold"
+                                            .formatted(TimeText.of(until)));
             case ZONE_MISSING ->
                     when(
                             node.lacksZone(),

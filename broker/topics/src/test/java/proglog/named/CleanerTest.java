@@ -129,6 +129,21 @@ final class CleanerTest {
     }
 
     @Test
+    void keepsTombstonesAndLaggingRecordsWhileTheClockIsStopped() throws Exception {
+        open(compacted("delete.retention.ms", "100000", "min.compaction.lag.ms", "10000"));
+        CleanupPolicy chosen = replica.state().policy();
+        append("a", "-a", "b");
+        assertThat(cleanedAfter(20)).containsExactly(1L, 2L);
+        append("b");
+
+        replica.state().configure(chosen, AgeClock.RUNNING.stopped(0));
+        assertThat(cleanedAfter(1000)).containsExactly(1L, 2L, 3L);
+
+        replica.state().configure(chosen, AgeClock.RUNNING);
+        assertThat(cleanedAfter(0)).containsExactly(3L);
+    }
+
+    @Test
     void cleansAQuietPartitionBeforeOtherReplicasRemoveItsTombstones() throws Exception {
         open(LogState.newBuilder().putSettings("cleanup.policy", "compact"));
         append("a", "-a", "b");
@@ -310,7 +325,8 @@ final class CleanerTest {
         assertThat(cleanedAfter(0)).hasSize(4);
         replica.state()
                 .configure(
-                        CleanupPolicy.of(compacted("cleanup.policy", "compact").build(), 1 << 20));
+                        CleanupPolicy.of(compacted("cleanup.policy", "compact").build(), 1 << 20),
+                        AgeClock.RUNNING);
 
         assertThat(cleanedAfter(0)).containsExactly(0L, 1L, 3L);
     }

@@ -17,6 +17,7 @@ final class CleaningTimesTest {
                     Long.MAX_VALUE,
                     SegmentedLogConfig.FOREVER,
                     Duration.ofDays(1),
+                    Duration.ofDays(1),
                     Duration.ofMinutes(1),
                     SegmentedLogConfig.FOREVER,
                     0.5,

@@ -71,7 +71,7 @@ record LoneReplica(
         ConsensusConfig config =
                 policy.applyTo(ConsensusConfig.of(self, directory).withFounders(List.of(self)));
         ReplicaState state = new ReplicaState(settings, new DiskAdmission());
-        state.configure(policy);
+        state.configure(policy, AgeClock.RUNNING);
         PeerNetwork group = network.group("lone");
         ReplicatedLog log =
                 ReplicatedLog.join(

@@ -198,6 +198,24 @@ final class SequencesTest {
     }
 
     @Test
+    void recognizesARetryAfterAMonthInABackup() {
+        applied(YOUNG, 0, 0, 0);
+        sequences.use(
+                AgeClock.RUNNING
+                        .stopped(millis)
+                        .started(millis + 30 * DAY)
+                        .heldFor(Duration.ZERO, 0));
+
+        millis += 30 * DAY + DAY / 2;
+        sequences.expire(millis);
+        assertThat(propose(YOUNG, 0, 0)).isCompletedWithValue(new OffsetRange(0, 10));
+
+        millis += DAY;
+        sequences.expire(millis);
+        assertThat(sequences.remembers(YOUNG)).isFalse();
+    }
+
+    @Test
     void letsANewcomerWaitInsteadOfForgettingAProducer() {
         othersWrite(Sequences.MAX_BATCHES);
 

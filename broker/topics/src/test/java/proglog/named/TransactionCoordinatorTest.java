@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import proglog.LogUnavailableException;
+import proglog.LoggedLines;
 import proglog.OutcomeUnknownException;
 import proglog.grpc.RejectedException;
 import proglog.named.v1.Commit;
@@ -43,6 +44,7 @@ final class TransactionCoordinatorTest {
     private final List<Marker.Kind> delivered = new CopyOnWriteArrayList<>();
     private final AtomicLong millis = new AtomicLong(1000);
     private final AtomicLong producerIds = new AtomicLong();
+    private AgeClock ageClock = AgeClock.RUNNING;
     private TransactionCoordinator coordinator = coordinator(1 << 20);
 
     private TransactionCoordinator coordinator(long maxBytes) {
@@ -53,6 +55,7 @@ final class TransactionCoordinatorTest {
                         0,
                         producerIds::incrementAndGet,
                         () -> Instant.ofEpochMilli(millis.get()),
+                        () -> ageClock,
                         maxBytes),
                 store,
                 new Deliveries((request, _) -> delivered.add(request.getMarker().getKind())));
@@ -264,6 +267,28 @@ final class TransactionCoordinatorTest {
 
         assertThat(committed).hasSize(1);
         assertThat(committed.getFirst().getCommitsMap()).containsOnlyKeys(8L);
+    }
+
+    @Test
+    void anIdDoesNotAgeInABackupAndItsExpiryIsLogged() {
+        init("idle");
+        ageClock =
+                ageClock.stopped(millis.get())
+                        .started(millis.addAndGet(Duration.ofDays(30).toMillis()));
+        millis.addAndGet(Duration.ofDays(6).toMillis());
+        coordinator.sweep();
+        assertThat(store.all()).hasSize(1);
+
+        try (LoggedLines log = LoggedLines.of(IdleIds.class.getName())) {
+            millis.addAndGet(Duration.ofDays(1).toMillis());
+            coordinator.sweep();
+
+            assertThat(store.all()).isEmpty();
+            assertThat(log.lines())
+                    .contains(
+                            "INFO the transactional id 'idle' has expired; its last use was at"
+                                    + " 1970-01-01T00:00:01Z");
+        }
     }
 
     @Test

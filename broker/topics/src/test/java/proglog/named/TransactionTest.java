@@ -244,11 +244,13 @@ final class TransactionTest {
     void onlyAnIdleIdExpires() {
         millis += Duration.ofDays(7).toMillis();
         begin();
-        assertThat(apply(Transaction::expire).getPhase()).isEqualTo(Phase.PHASE_ONGOING);
+        assertThat(apply(one -> one.expire(AgeClock.RUNNING)).getPhase())
+                .isEqualTo(Phase.PHASE_ONGOING);
         var _ = apply(one -> one.end(producer, COMMIT, TV_1));
         complete();
 
-        assertThat(apply(Transaction::expire).getPhase()).isEqualTo(Phase.PHASE_UNSPECIFIED);
+        assertThat(apply(one -> one.expire(AgeClock.RUNNING)).getPhase())
+                .isEqualTo(Phase.PHASE_UNSPECIFIED);
         assertThat(rejection(one -> one.join(producer, ORDERS, ADD)))
                 .isEqualTo("INVALID_PRODUCER_ID_MAPPING");
     }

@@ -99,6 +99,7 @@ final class TransactionalReplicaTest {
                         0,
                         ids::incrementAndGet,
                         () -> now,
+                        () -> AgeClock.RUNNING,
                         maxBytes),
                 state.transactionalIds(),
                 new Deliveries((request, deadline) -> {

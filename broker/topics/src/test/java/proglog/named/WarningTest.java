@@ -33,7 +33,7 @@ final class WarningTest {
                         GIB * gibibytes.applyAsLong(minutes),
                         1000 * GIB,
                         trend(minutes, at -> GIB * gibibytes.applyAsLong(at)).timeToZero());
-        return new Vitals(disk, List.of(), Duration.ZERO, 0, false, List.of());
+        return new Vitals(disk, List.of(), Duration.ZERO, 0, false, List.of(), Optional.empty());
     }
 
     @Test
@@ -70,7 +70,8 @@ final class WarningTest {
                                             Duration.ZERO,
                                             failed,
                                             false,
-                                            List.of())))
+                                            List.of(),
+                                            Optional.empty())))
                     .isEqualTo(
                             minutes >= 12 && minutes < 17
                                     ? List.of(Warning.FAILED_LOGINS)
@@ -82,7 +83,16 @@ final class WarningTest {
     void manyWaitsAreOverloadButOnePauseIsNot() {
         CpuWait wait = new CpuWait();
         Supplier<List<Warning>> now =
-                () -> warnings(new Vitals(EMPTY, List.of(), wait.mean(), 0, false, List.of()));
+                () ->
+                        warnings(
+                                new Vitals(
+                                        EMPTY,
+                                        List.of(),
+                                        wait.mean(),
+                                        0,
+                                        false,
+                                        List.of(),
+                                        Optional.empty()));
 
         wait.add(Duration.ofHours(1).toNanos());
         assertThat(now.get()).isEmpty();
@@ -101,7 +111,15 @@ final class WarningTest {
 
         assertThat(
                         Warning.LIMIT_NEAR
-                                .of(new Vitals(EMPTY, limits, Duration.ZERO, 0, false, List.of()))
+                                .of(
+                                        new Vitals(
+                                                EMPTY,
+                                                limits,
+                                                Duration.ZERO,
+                                                0,
+                                                false,
+                                                List.of(),
+                                                Optional.empty()))
                                 .orElseThrow())
                 .startsWith("uses 85% of the limit positions;")
                 .doesNotContain("secret");

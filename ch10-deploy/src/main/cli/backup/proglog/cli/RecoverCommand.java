@@ -67,6 +67,7 @@ public final class RecoverCommand extends SettingsCommand {
         print(restore.recover());
         printError(restore.identity());
         restore.access().forEach(this::printError);
+        restore.expiry().forEach(this::printError);
         print(
                 "next: start this node with the new cluster-id; empty the data"
                         + " directories of the other nodes, and start them with that id");

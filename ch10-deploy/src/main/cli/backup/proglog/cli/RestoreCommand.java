@@ -18,7 +18,7 @@ import proglog.grpc.Terminal;
                 + " and times. Takes the same settings as `proglog serve`; the data directory must"
                 + " be empty. Then start the node with `proglog serve`, and let empty nodes join"
                 + " it. Each restore makes a cluster of its own, which rejects the nodes of any"
-                + " other."
+                + " other. Deletion by age waits for a day; the command lists what is then due."
         },
         exitCodeList = {
             "1:the file is missing, corrupt or not a backup, the data directory"
@@ -63,5 +63,6 @@ public final class RestoreCommand extends SettingsCommand {
         print(new BackupArgument(file).read(terminal, restore::from));
         printError(restore.identity());
         restore.access().forEach(this::printError);
+        restore.expiry().forEach(this::printError);
     }
 }

@@ -13,6 +13,9 @@ import proglog.StandardOutput;
 import proglog.logs.v1.ListLogsRequest;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogsGrpc;
+import proglog.named.v1.DescribeHoldRequest;
+import proglog.named.v1.ExpiryGrpc;
+import proglog.named.v1.Hold;
 import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
 import proglog.v1.Server;
@@ -68,7 +71,23 @@ final class ServersCommand extends ClientCommand {
                             + " majority of the nodes");
         }
         printFormatAndNotes(channel(cluster));
+        if (servers.stream().anyMatch(Server::getIsLeader)) {
+            printHold(channel(cluster));
+        }
         return ExitCode.OK;
+    }
+
+    private void printHold(Channel channel) {
+        try {
+            Hold hold =
+                    ExpiryGrpc.newBlockingStub(channel)
+                            .withDeadlineAfter(FORMAT_TIMEOUT)
+                            .describeHold(DescribeHoldRequest.getDefaultInstance());
+            HoldText.of(hold)
+                    .ifPresent(text -> err().println(text + "; see ./proglog topic expiry --help"));
+        } catch (StatusRuntimeException _) {
+            // The server is of an earlier version, or has no majority.
+        }
     }
 
     // Scripts take each line of standard output for a node.

@@ -50,7 +50,8 @@ import proglog.security.TlsFiles;
                     + " no certificate, and every client may do everything.",
             "",
             "Like the image apache/kafka, it heeds KAFKA_LISTENERS, KAFKA_ADVERTISED_LISTENERS,"
-                    + " KAFKA_NUM_PARTITIONS and KAFKA_AUTO_CREATE_TOPICS_ENABLE.",
+                    + " KAFKA_NUM_PARTITIONS, KAFKA_AUTO_CREATE_TOPICS_ENABLE and"
+                    + " KAFKA_OFFSETS_RETENTION_MINUTES.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -81,6 +82,7 @@ final class DevCommand implements Callable<Integer> {
     private static final List<String> VARIABLES =
             Stream.of(
                             Setting.MAX_LOG_COPIES,
+                            Setting.OFFSETS_RETENTION,
                             Setting.RETAIN_AGE,
                             Setting.RETAIN_BYTES,
                             Setting.SEGMENT_BYTES,
@@ -261,6 +263,7 @@ final class DevCommand implements Callable<Integer> {
         flags.put(Setting.ADMIN_PORT, String.valueOf(rpc + ADMIN_OFFSET));
         flags.put(Setting.RAFT_PORT, String.valueOf(FreePorts.row(1).getFirst()));
         flags.put(Setting.KAFKA_AUTO_CREATE, String.valueOf(kafka.autoCreatedPartitions()));
+        kafka.offsetsRetention().ifPresent(time -> flags.put(Setting.OFFSETS_RETENTION, time));
         Map<String, String> variables = new HashMap<>(context.environment());
         variables.keySet().retainAll(VARIABLES);
         return DevNode.start(

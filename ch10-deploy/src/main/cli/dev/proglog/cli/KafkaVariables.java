@@ -28,8 +28,16 @@ record KafkaVariables(Map<String, String> environment) {
     private static final String PROTOCOLS = "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP";
     private static final String PARTITIONS = "KAFKA_NUM_PARTITIONS";
     private static final String AUTO_CREATE = "KAFKA_AUTO_CREATE_TOPICS_ENABLE";
+    private static final String OFFSETS_RETENTION = "KAFKA_OFFSETS_RETENTION_MINUTES";
     private static final List<String> HEEDED =
-            List.of(LISTENERS, ADVERTISED, CONTROLLERS, PROTOCOLS, PARTITIONS, AUTO_CREATE);
+            List.of(
+                    LISTENERS,
+                    ADVERTISED,
+                    CONTROLLERS,
+                    PROTOCOLS,
+                    PARTITIONS,
+                    AUTO_CREATE,
+                    OFFSETS_RETENTION);
 
     private static final Pattern EXPORT = Pattern.compile("export " + ADVERTISED + "=(.*)\n");
     private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(2);
@@ -119,6 +127,21 @@ record KafkaVariables(Map<String, String> environment) {
         }
         boolean isOff = value(AUTO_CREATE).filter("false"::equalsIgnoreCase).isPresent();
         return isOff ? 0 : Integer.parseInt(partitions);
+    }
+
+    /// The value of the setting `offsets-retention`, if Kafka's variable gives one.
+    Optional<String> offsetsRetention() {
+        Optional<String> minutes = value(OFFSETS_RETENTION);
+        if (minutes.filter(
+                        text ->
+                                !text.matches("[1-9]\\d{0,9}")
+                                        || Long.parseLong(text) > Integer.MAX_VALUE)
+                .isPresent()) {
+            throw new IllegalArgumentException(
+                    "%s is '%s', but must be 1 to %s"
+                            .formatted(OFFSETS_RETENTION, minutes.get(), Integer.MAX_VALUE));
+        }
+        return minutes.map(text -> text + "m");
     }
 
     Optional<String> clusterId() {

@@ -40,6 +40,7 @@ import proglog.security.CertsCommand;
                     + " PROGLOG_KAFKA_LISTENERS, PROGLOG_KAFKA_ADVERTISED_LISTENERS,"
                     + " PROGLOG_KAFKA_PROTOCOL_MAP, PROGLOG_KAFKA_SSL_CLIENT_AUTH,"
                     + " PROGLOG_KAFKA_SSL_ENABLED_PROTOCOLS, PROGLOG_TRANSACTION_MAX_TIMEOUT,"
+                    + " PROGLOG_OFFSETS_RETENTION,"
                     + " PROGLOG_KAFKA_AUTO_CREATE, PROGLOG_OTLP_ENDPOINT,"
                     + " PROGLOG_TRACE_RATIO, PROGLOG_TRACE_PRODUCE. A new cluster creates"
                     + " Kafka topics on first use, unless PROGLOG_KAFKA_AUTO_CREATE is 0."
@@ -282,6 +283,7 @@ final class UpCommand extends LocalCommand {
         out().println(VisibleText.line(from.read(context().terminal(), restore::from)));
         out().flush();
         restore.access().forEach(line -> err().println(VisibleText.line(line)));
+        restore.expiry().forEach(line -> err().println(VisibleText.line(line)));
         err().flush();
     }
 

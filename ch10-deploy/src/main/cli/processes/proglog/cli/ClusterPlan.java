@@ -46,6 +46,7 @@ record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> 
                     Setting.KAFKA_SSL_ENABLED_PROTOCOLS,
                     Setting.KAFKA_AUTO_CREATE,
                     Setting.TRANSACTION_MAX_TIMEOUT,
+                    Setting.OFFSETS_RETENTION,
                     Setting.OTLP_ENDPOINT,
                     Setting.TRACE_RATIO,
                     Setting.TRACE_PRODUCE);

@@ -51,6 +51,7 @@ final class TopicCommands {
                 .addSubcommand(new Configure(context))
                 .addSubcommand(new Grow(context))
                 .addSubcommand(new TopicTrimCommand(context))
+                .addSubcommand(new TopicExpiryCommand(context))
                 .addSubcommand(new Delete(context));
     }
 

@@ -16,6 +16,7 @@ import proglog.Bytes;
 import proglog.OffsetRange;
 import proglog.consensus.ClusterIdentity;
 import proglog.consensus.ClusterNode;
+import proglog.consensus.CommandLog;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Measure;
 import proglog.consensus.StateMachine;
@@ -289,6 +290,28 @@ public record NodeFiles(Path directory) {
                     var _ = machine.apply(index, command);
                 }
             }
+        }
+    }
+
+    /// Reads the entries and the compacted part of a log.
+    @FunctionalInterface
+    public interface Inspection<T> {
+
+        /// Neither argument may be used after this call.
+        T of(CommandLog entries, Optional<SealedStore> compacted) throws IOException;
+    }
+
+    /// What `inspection` finds in the log of the node, which must be stopped.
+    public <T> T inspect(ConsensusConfig config, Inspection<T> inspection) throws IOException {
+        try (RaftLog log = open(config)) {
+            return inspection.of(log, log.front().compacted());
+        }
+    }
+
+    /// Adds to the `commands` of a restore or a recovery, before the node's first start.
+    public void append(ConsensusConfig config, List<Bytes> commands) throws IOException {
+        try (RaftLog log = open(config)) {
+            append(log, log.term(log.nextIndex() - 1), commands);
         }
     }
 

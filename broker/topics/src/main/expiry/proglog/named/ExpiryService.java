@@ -1,0 +1,82 @@
+package proglog.named;
+
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.UnaryOperator;
+import proglog.Deadline;
+import proglog.grpc.LogService;
+import proglog.named.v1.DescribeHoldRequest;
+import proglog.named.v1.ExpiryGrpc;
+import proglog.named.v1.Hold;
+import proglog.named.v1.Registry;
+import proglog.named.v1.SetHoldRequest;
+import proglog.security.Authorizer;
+
+/// The service `named.v1.Expiry`, which shows and changes the hold of the [AgeClock]. Thread-safe.
+final class ExpiryService extends ExpiryGrpc.ExpiryImplBase {
+
+    private static final Duration LONGEST_HOLD = Duration.ofDays(365);
+
+    private final ReplicaContext node;
+    private final Authorizer rules;
+
+    ExpiryService(ReplicaContext node, Authorizer rules) {
+        this.node = node;
+        this.rules = rules;
+    }
+
+    @Override
+    public void describeHold(DescribeHoldRequest request, StreamObserver<Hold> responses) {
+        Calls.respond(
+                responses, () -> hold(AgeClock.of(node.editor().current(LogService.deadline()))));
+    }
+
+    @Override
+    public void setHold(SetHoldRequest request, StreamObserver<Hold> responses) {
+        Calls.respond(
+                responses,
+                () ->
+                        CallerPermissions.inCall(rules)
+                                .changing(
+                                        ExpiryGrpc.getSetHoldMethod(),
+                                        Permission.ANY_NAME,
+                                        () ->
+                                                set(
+                                                        Duration.ofMillis(request.getMillis()),
+                                                        LogService.deadline())));
+    }
+
+    private Hold set(Duration time, Deadline deadline) {
+        if (time.isNegative() || time.compareTo(LONGEST_HOLD) > 0) {
+            throw new IllegalArgumentException(
+                    "a hold lasts %s at most; to keep records longer, raise their retention"
+                            .formatted(TimeText.of(LONGEST_HOLD)));
+        }
+        BalancerService.requirePermission(
+                node.editor().current(deadline),
+                CallerPermissions.inCall(rules),
+                ExpiryGrpc.getSetHoldMethod());
+        if (time.isPositive()) {
+            node.registry().use(ClusterFormat.AGE_CLOCK, "a hold on deletion by age", deadline);
+        }
+        long now = System.currentTimeMillis();
+        return hold(edit(node, clock -> clock.heldFor(time, now), deadline));
+    }
+
+    /// Replicates an idempotent `change` of the clock, and returns the result.
+    static AgeClock edit(ReplicaContext node, UnaryOperator<AgeClock> change, Deadline deadline) {
+        UnaryOperator<Registry> wanted =
+                all ->
+                        all.toBuilder()
+                                .setAgeClock(change.apply(new AgeClock(all.getAgeClock())).state())
+                                .build();
+        return new AgeClock(node.registry().edit(wanted, deadline).getAgeClock());
+    }
+
+    private static Hold hold(AgeClock clock) {
+        long until =
+                clock.heldUntil(System.currentTimeMillis()).map(Instant::toEpochMilli).orElse(0L);
+        return Hold.newBuilder().setUntilMillis(until).build();
+    }
+}
