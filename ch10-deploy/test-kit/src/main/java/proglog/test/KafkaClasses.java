@@ -9,10 +9,12 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Objects;
 import proglog.grpc.Parts;
 import proglog.kafka.KafkaConfig;
 import proglog.kafka.KafkaListener;
+import proglog.kafka.KafkaTls;
 import proglog.named.Topics;
 import proglog.observability.Telemetry;
 import proglog.security.Security;
@@ -22,6 +24,10 @@ import proglog.security.Security;
 final class KafkaClasses extends URLClassLoader {
 
     private static final String LIBRARY = "kafka-clients.jar";
+
+    // The caller makes the port's settings, so both loaders must have the same classes for them.
+    private static final List<Class<?>> SHARED =
+            List.of(KafkaConfig.class, KafkaListener.class, KafkaTls.class);
 
     private KafkaClasses(URL library) {
         super(new URL[] {library}, KafkaClasses.class.getClassLoader());
@@ -77,8 +83,7 @@ final class KafkaClasses extends URLClassLoader {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         boolean isOfPort =
                 name.startsWith(KafkaConfig.class.getPackageName() + ".")
-                        && !name.equals(KafkaConfig.class.getName())
-                        && !name.startsWith(KafkaListener.class.getName());
+                        && SHARED.stream().noneMatch(type -> name.startsWith(type.getName()));
         if (!isOfPort && !name.startsWith("org.apache.kafka.")) {
             return super.loadClass(name, resolve);
         }
