@@ -24,7 +24,10 @@ public enum Setting {
             "",
             "availability zone or rack of this node; a partition's replicas go to different zones"),
     CLUSTER_ID(
-            SettingType.TEXT, "proglog", "id of the cluster; nodes with another id are rejected"),
+            SettingType.TEXT,
+            "proglog",
+            "id of the cluster; nodes with another id, or of another restore or recovery, are"
+                + " rejected"),
     BIND_ADDR(SettingType.TEXT, "127.0.0.1", "address on which all ports listen"),
     ADVERTISE_ADDR(
             SettingType.TEXT,
