@@ -30,6 +30,7 @@ import proglog.named.v1.RebalanceResponse;
 /// What a cluster remembers of its nodes, and what it moves when they stop.
 @Tag("cluster")
 @Timeout(300)
+@Tag("long")
 final class ClusterShapeTest {
 
     @TempDir private Path folder;

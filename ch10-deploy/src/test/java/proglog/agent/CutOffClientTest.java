@@ -30,6 +30,7 @@ import proglog.loadbalance.Proglog;
 /// A client has no route to the leader of the default log, which the other nodes reach.
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 final class CutOffClientTest {
 
     private static final List<String> NODES = List.of("a", "b", "c");

@@ -34,6 +34,7 @@ import proglog.Background;
 /// process with a small heap, and the crowds would keep its memory for longer than a test may take.
 @Tag("seconds")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 final class KafkaStallsTest {
 
     private static final int MIB = 1 << 20;

@@ -53,6 +53,7 @@ import proglog.v1.GetOffsetsRequest;
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 final class ReadCommittedTest {
 
     private static final List<String> NODES = List.of("a", "b", "c", "d");
@@ -144,7 +145,6 @@ final class ReadCommittedTest {
     }
 
     @Test
-    @Tag("long")
     void aClientCrossesACompactedGapAndStillStopsBeforeTheOpenTransaction() throws Exception {
         compact();
 
@@ -175,7 +175,6 @@ final class ReadCommittedTest {
 
     @Test
     @Order(Integer.MAX_VALUE) // it stops a node
-    @Tag("long")
     void allNodesShowTheSameFiguresEverywhere() throws Exception {
         assertThat(readToTheEnd()).hasSize(2);
         var _ =
@@ -296,7 +295,6 @@ final class ReadCommittedTest {
     }
 
     @Test
-    @Tag("long")
     void theOpenTransactionIsDescribedAndMeasuredButIsNoLag() throws Exception {
         LogInfo info = root.logs().describe(name);
         assertThat(info.getLastStableOffset()).isEqualTo(5);

@@ -16,6 +16,7 @@ import proglog.Background;
 
 /// What nodes on Atomix's Raft do beyond the contract of [AtomixConsensusTest].
 @Tag("cluster")
+@Tag("long")
 final class AtomixClusterTest {
 
     @TempDir private Path folder;
@@ -67,7 +68,6 @@ final class AtomixClusterTest {
     }
 
     @Test
-    @Tag("long")
     void noBarrierWithoutAMajority() throws Exception {
         try (TestCluster cluster = TestCluster.of(folder, "a", "b", "c")) {
             TestNode leader = cluster.leader();
@@ -84,7 +84,6 @@ final class AtomixClusterTest {
     }
 
     @Test
-    @Tag("long")
     void aLaggingNodeIsGivenASnapshot() throws Exception {
         try (TestCluster cluster = TestCluster.of(folder, "a", "b", "c")) {
             String name = cluster.follower().node().name();

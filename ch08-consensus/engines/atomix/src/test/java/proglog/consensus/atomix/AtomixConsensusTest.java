@@ -19,6 +19,7 @@ import proglog.consensus.TestCertificates;
 
 /// The second engine does what every engine must.
 @Tag("cluster")
+@Tag("long")
 final class AtomixConsensusTest implements ConsensusContract, ResizingContract {
 
     @Override

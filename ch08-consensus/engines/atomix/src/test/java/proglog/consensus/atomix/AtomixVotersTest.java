@@ -18,6 +18,7 @@ import proglog.consensus.LeaderCalls;
 
 /// The voters and the leader can be changed while Atomix's Raft runs.
 @Tag("cluster")
+@Tag("long")
 final class AtomixVotersTest {
 
     @TempDir private Path folder;
