@@ -25,6 +25,7 @@ import proglog.raft.Raft;
 
 /// The simulator finds what is wrong with each Raft that has a classic mistake in it.
 @Tag("seconds")
+@Tag("slow")
 final class MistakesTest {
 
     private static final int SEEDS = 2000;
