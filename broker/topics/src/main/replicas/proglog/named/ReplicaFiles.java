@@ -24,6 +24,7 @@ import proglog.storage.DurableFiles;
 ///   logs/<id>/           the files of a node of chapter 8
 ///   logs/<id>/ticket     the random number that the catalogue must have, too
 ///   logs/<id>/unopened   from the ticket until the first opening: then no `log/` is missing
+///   logs/<id>/separated  under an id that was shared: these files are the remaining partition's
 ///   logs/<id>.damaged/   the files that were set aside last
 ///   logs/<id>.conflict-1/ and so on: files with committed entries that the cluster has lost
 /// ```
@@ -31,6 +32,7 @@ record ReplicaFiles(Path directory) {
 
     private static final String LOGS = "logs";
     private static final String UNOPENED = "unopened";
+    private static final String SEPARATED = "separated";
     private static final String ASIDE = ".damaged";
 
     static ReplicaFiles of(Path data, long id) {
@@ -98,6 +100,17 @@ record ReplicaFiles(Path directory) {
     void markOpened() throws IOException {
         if (Files.deleteIfExists(directory.resolve(UNOPENED))) {
             DurableFiles.syncDirectory(directory);
+        }
+    }
+
+    /// Whether the files are known to be those of the last partition with a formerly shared id.
+    boolean isSeparated() {
+        return Files.exists(directory.resolve(SEPARATED));
+    }
+
+    void markSeparated() throws IOException {
+        if (!isSeparated()) {
+            DurableFiles.replace(directory.resolve(SEPARATED), "");
         }
     }
 

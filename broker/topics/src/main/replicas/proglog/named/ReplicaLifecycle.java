@@ -284,6 +284,9 @@ final class ReplicaLifecycle {
     }
 
     private State open(LogState partition, CopyState replica) throws IOException {
+        if (wasShared) {
+            files.markSeparated();
+        }
         try {
             if (files.hasConflictNote()) {
                 throw new CorruptLogException("a leader lacked entries that are committed here");

@@ -38,7 +38,8 @@ record ReplicaRemoval(
 
     /// Sorts the files under an id that several partitions have had. Only those with the ticket of
     /// `partition` stay, and none is deleted. An earlier version has set the files of one partition
-    /// aside when it opened the other, so they return from there.
+    /// aside when it opened the other, so they return from there. Files that are marked as
+    /// separated are left to the usual rules.
     void separate() throws IOException {
         Optional<CopyState> own = partition.flatMap(one -> Assignments.on(one, node.name()));
         if (own.filter(replica -> replica.getPhase() == CopyState.Phase.PHASE_SEED).isPresent()) {
@@ -47,12 +48,20 @@ record ReplicaRemoval(
         Optional<Long> ticket = own.map(CopyState::getTicket);
         ReplicaFiles aside = new ReplicaFiles(files.aside());
         boolean areForeign = files.ticket().isPresent() && !files.ticket().equals(ticket);
-        if (files.hasLog() && (areForeign || own.isEmpty() || files.ticket().isEmpty())) {
+        if (files.hasLog()
+                && !files.isSeparated()
+                && (areForeign || own.isEmpty() || files.ticket().isEmpty())) {
             logKept(files.setAsideForGood());
         }
-        if (aside.hasLog() && areForeign && own.isPresent() && aside.ticket().equals(ticket)) {
+        if (!aside.hasLog() || aside.isSeparated()) {
+            return;
+        }
+        if (areForeign
+                && !files.isSeparated()
+                && own.isPresent()
+                && aside.ticket().equals(ticket)) {
             files.takeBack();
-        } else if (aside.hasLog()) {
+        } else {
             logKept(files.keepAsideForGood());
         }
     }

@@ -20,6 +20,7 @@ import proglog.OffsetRange;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
 import proglog.loadbalance.Message;
+import proglog.named.v1.Change;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
@@ -198,6 +199,22 @@ final class ReplicaLifecycleTest {
     void deletesItsFilesWhenTheReplicaHasMovedAway() {
         openWithARecord();
         node.change(partition, now -> now.toBuilder().removeCopies(0).build());
+        step();
+
+        assertThat(lifecycle.isDeleted()).isTrue();
+        assertThat(ReplicaFiles.root(directory)).isEmptyDirectory();
+    }
+
+    @Test
+    void theSurvivorOfASharedIdIsDeletedLikeAnyOtherReplica() {
+        LogState twin = partition.toBuilder().setName("twin").setRevision(0).build();
+        node.commit(Catalogue.command(Change.newBuilder().addPut(twin).build()));
+        Change.Builder deletion = Change.newBuilder().setFormat(ClusterFormat.ALLOCATED_IDS);
+        node.commit(Catalogue.command(deletion.addDelete(node.current(twin)).build()));
+        openWithARecord();
+        restart();
+
+        node.delete(partition);
         step();
 
         assertThat(lifecycle.isDeleted()).isTrue();
