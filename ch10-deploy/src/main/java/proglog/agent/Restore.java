@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import proglog.Bytes;
 import proglog.consensus.ClusterIdentity;
 import proglog.consensus.EngineKind;
@@ -41,13 +42,15 @@ public record Restore(AgentConfig config) {
         commands.add(StoppedClock.command());
         ClusterIdentity.draw("restored").write(config.data());
         var _ = files.finishRestore(config.node().consensus(), config.node().clusterId(), commands);
+        String warnings = setSharedFilesAside();
         clock().date();
-        return "restored %s into %s, node '%s' of cluster '%s'"
+        return "restored %s into %s, node '%s' of cluster '%s'%s"
                 .formatted(
                         contents,
                         config.data(),
                         config.node().self().name(),
-                        config.node().clusterId());
+                        config.node().clusterId(),
+                        warnings);
     }
 
     /// Makes the node the only voter of a new cluster with its current records. The cluster gets
@@ -59,10 +62,17 @@ public record Restore(AgentConfig config) {
         String next = nextId(former);
         List<Bytes> commands = new ArrayList<>(namedLogs().afterRecovery());
         commands.add(StoppedClock.command());
+        String warnings = setSharedFilesAside();
         Held held = files.recover(config.node().consensus(), next, commands);
         clock().date();
-        return "node '%s' is the only voter of cluster '%s' (formerly '%s'), with the records %s"
-                .formatted(config.node().self().name(), next, former, held.offsets());
+        return "node '%s' is the only voter of cluster '%s' (formerly '%s'), with the records %s%s"
+                .formatted(config.node().self().name(), next, former, held.offsets(), warnings);
+    }
+
+    private String setSharedFilesAside() throws IOException {
+        return namedLogs().setSharedFilesAside().stream()
+                .map(System.lineSeparator()::concat)
+                .collect(Collectors.joining());
     }
 
     /// A line that names the identity which a restore or a recovery has given the new cluster.

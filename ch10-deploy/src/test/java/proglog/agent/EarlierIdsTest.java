@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +57,34 @@ final class EarlierIdsTest {
             assertThat(logs.resolve(SHARED + ".conflict-1/log/00000000000000000001.store"))
                     .content(ISO_8859_1)
                     .contains("click");
+        }
+    }
+
+    @Test
+    void aRecoveryGivesNoPartitionTheFilesOfAnotherWithItsId() throws IOException {
+        Unzipped.into(directory, getClass(), "node-49fcd708.zip");
+        Path files = directory.resolve("node-node-0/logs/" + SHARED);
+
+        try (TestAgents agents = TestAgents.in(directory)) {
+            String report = new Restore(agents.config(NODE)).recover();
+
+            assertThat(files).doesNotExist();
+            assertThat(report)
+                    .contains(
+                            "the files of 'clicks' were set aside in " + files + ".conflict-1",
+                            "the files of 'salaries' were set aside in " + files + ".conflict-2");
+
+            Files.move(Path.of(files + ".conflict-2"), files);
+            agents.settings(NODE).put(Setting.CLUSTER_ID, "proglog-2");
+            try (Proglog root = start(agents)) {
+                root.logs().delete("clicks");
+
+                TestLogs.awaitWhole(root, "salaries", 1);
+                assertThat(TestLogs.values(root.log("salaries"))).containsExactly("alice 90000");
+            }
+            agents.stop(NODE);
+
+            assertThat(new Restore(agents.config(NODE)).recover()).doesNotContain("set aside");
         }
     }
 

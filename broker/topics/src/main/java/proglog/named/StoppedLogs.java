@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.LogRecord;
 import proglog.consensus.ConsensusConfig;
+import proglog.consensus.engine.DirectoryOwner;
 import proglog.consensus.jraft.JRaftGroups;
 import proglog.consensus.jraft.Relocation;
 import proglog.grpc.RejectedException;
@@ -53,6 +54,18 @@ public record StoppedLogs(ConsensusConfig node) {
         return Files.isDirectory(ReplicaFiles.root(node.directory()))
                 ? List.of(command(Reseed.newBuilder()))
                 : List.of();
+    }
+
+    /// Sets aside the files that may be those of another partition with the same id, and returns a
+    /// warning for each directory. A recovery drops the tickets that tell such files apart, so this
+    /// comes first. Leaves the directory of another node as it is.
+    public List<String> setSharedFilesAside() throws IOException {
+        return ReplicaFiles.ids(node.directory()).isEmpty()
+                        || !DirectoryOwner.read(node.directory())
+                                .nodeName()
+                                .equals(node.self().name())
+                ? List.of()
+                : SharedFiles.setAside(node.directory(), StoppedState.catalogue(node));
     }
 
     /// Lines that list the users and rules in the node's files; none if it has neither.
