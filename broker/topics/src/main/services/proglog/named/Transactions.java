@@ -105,13 +105,14 @@ public final class Transactions {
         TransactionCoordinator coordinator = calls.coordinator();
         enable(deadline);
         while (true) {
+            AgeClock clock = routes.node().catalogue().ageClock();
             TransactionState state =
                     coordinator.change(
                             id,
                             one ->
                                     coordinator
                                             .evicted()
-                                            .init(one, principal, timeoutMillis, present),
+                                            .init(one, principal, timeoutMillis, present, clock),
                             deadline);
             if (state.getPhase() == TransactionState.Phase.PHASE_EMPTY) {
                 return state.getProducer();

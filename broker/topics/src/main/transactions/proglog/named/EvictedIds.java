@@ -12,7 +12,7 @@ import proglog.named.v1.TransactionState.Phase;
 ///
 /// A producer whose id is unknown asks for a new epoch, and Kafka grants that: it deletes an id
 /// only after a week. An evicted id may have had a successor a minute ago. So for that week, only a
-/// new producer gets such an id.
+/// new producer gets such an id. The [AgeClock] measures that week.
 ///
 /// To take no memory for each id, this keeps the time of the last eviction for each of 1,024 sets
 /// of [families][Share#family]. It is stored like an id, under a name that no client can use, so
@@ -25,7 +25,6 @@ record EvictedIds(TransactionState state) {
     static final EvictedIds NONE = new EvictedIds(TransactionState.getDefaultInstance());
 
     private static final int SETS = 1024;
-    private static final long KEPT_MILLIS = Transaction.EXPIRY.toMillis();
 
     private static int set(String id) {
         return Math.floorMod(Share.family(id).hashCode(), SETS);
@@ -39,7 +38,7 @@ record EvictedIds(TransactionState state) {
                         .setMillis(millis)
                         // An earlier version neither evicts such an id, nor lets a producer use it.
                         .setPhase(Phase.PHASE_COMPLETE_COMMIT)
-                        .setTimeoutMillis(Math.toIntExact(KEPT_MILLIS))
+                        .setTimeoutMillis(Math.toIntExact(Transaction.EXPIRY.toMillis()))
                         .setLogEpoch(-1);
         ids.forEach(id -> next.putEvictedMillis(set(id), millis));
         return next.build();
@@ -47,16 +46,21 @@ record EvictedIds(TransactionState state) {
 
     /// [Transaction#init] for a producer of `principal`, unless an eviction may hide its successor.
     TransactionState init(
-            Transaction id, String principal, int timeoutMillis, Optional<ProducerEpoch> present) {
+            Transaction id,
+            String principal,
+            int timeoutMillis,
+            Optional<ProducerEpoch> present,
+            AgeClock clock) {
         if (present.isPresent() && id.state().getPhase() == Transaction.DEAD) {
-            requireNotAmong(id.state().getId(), id.millis());
+            requireNotAmong(id.state().getId(), id.millis(), clock);
         }
         return id.init(timeoutMillis, present).toBuilder().setPrincipal(principal).build();
     }
 
-    private void requireNotAmong(String id, long millis) {
+    private void requireNotAmong(String id, long millis, AgeClock clock) {
+        long kept = clock.limit(Transaction.EXPIRY, millis).toMillis();
         if (state.containsEvictedMillis(set(id))
-                && millis - state.getEvictedMillisOrThrow(set(id)) < KEPT_MILLIS) {
+                && millis - state.getEvictedMillisOrThrow(set(id)) < kept) {
             throw RejectionReason.PRODUCER_FENCED.exception(
                     "the transactional id may have been evicted, and may have had a later producer:"
                             + " create a new producer");

@@ -70,7 +70,11 @@ final class TransactionCoordinatorTest {
     }
 
     private ProducerEpoch init(String id, String principal, Optional<ProducerEpoch> present) {
-        return change(id, one -> store.evicted().init(one, principal, TIMEOUT_MILLIS, present))
+        return change(
+                        id,
+                        one ->
+                                store.evicted()
+                                        .init(one, principal, TIMEOUT_MILLIS, present, ageClock))
                 .getProducer();
     }
 
@@ -357,6 +361,8 @@ final class TransactionCoordinatorTest {
         sweepAfter(Duration.ofMinutes(1));
         assertThat(store.find("job-00").getPhase()).isEqualTo(Transaction.DEAD);
         store.restore(store.snapshot());
+        ageClock = ageClock.stopped(millis.get()); // a month in a backup does not count
+        ageClock = ageClock.started(millis.addAndGet(Duration.ofDays(30).toMillis()));
         sweepAfter(Duration.ofDays(6));
 
         assertThatThrownBy(() -> init("job-00", "any", fenced))
