@@ -61,11 +61,9 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
         List<String> lines = new ArrayList<>(ofDefaultLog());
         Map<String, List<LogState>> topics = new TreeMap<>();
         for (LogState partition : all.getLogsMap().values()) {
-            if (ReplicaFiles.of(node.directory(), partition.getId()).hasLog()) {
-                topics.computeIfAbsent(
-                                PartitionNames.topic(partition.getName()), _ -> new ArrayList<>())
-                        .add(partition);
-            }
+            topics.computeIfAbsent(
+                            PartitionNames.topic(partition.getName()), _ -> new ArrayList<>())
+                    .add(partition);
         }
         Optional<List<LogState>> groups = Optional.ofNullable(topics.remove(PartitionNames.GROUPS));
         List<Callable<List<String>>> readers = new ArrayList<>();
@@ -75,6 +73,10 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
             lines.addAll(ofGroups(groups.get().getFirst(), retention));
         }
         return lines;
+    }
+
+    private boolean hasFiles(LogState partition) {
+        return ReplicaFiles.of(node.directory(), partition.getId()).hasLog();
     }
 
     private List<String> ofDefaultLog() throws IOException {
@@ -95,9 +97,10 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
         if (!policy.compacts() && policy.retainAge().equals(SegmentedLogConfig.FOREVER)) {
             return List.of();
         }
+        List<LogState> present = partitions.stream().filter(this::hasFiles).toList();
         Due due = Due.NOTHING;
         try {
-            for (LogState partition : partitions) {
+            for (LogState partition : present) {
                 ConsensusConfig replica = ReplicaContext.config(node, partition.getId());
                 due =
                         due.plus(
@@ -109,7 +112,14 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
                     "topic %s: unknown, because its files cannot be read (%s)"
                             .formatted(topic, failure.getMessage()));
         }
-        return describe(topic, policy, due);
+        List<String> lines = new ArrayList<>(describe(topic, policy, due));
+        if (present.size() < partitions.size()) {
+            lines.add(
+                    "topic %1$s: unknown for %2$s of %3$s partitions, because this node lacks the files; if you add them, check the retention: proglog topic describe %1$s"
+                            .formatted(
+                                    topic, partitions.size() - present.size(), partitions.size()));
+        }
+        return lines;
     }
 
     private static List<String> describe(String topic, CleanupPolicy policy, Due due) {
@@ -198,6 +208,11 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
 
     private List<String> ofGroups(LogState partition, OffsetsRetention retention)
             throws IOException {
+        if (!hasFiles(partition)) {
+            return List.of(
+                    "the offsets of groups, and transactional ids: unknown, because this node lacks the files of %s; if you add them, check offsets-retention"
+                            .formatted(PartitionNames.GROUPS));
+        }
         ReplicaState state = new ReplicaState(partition, new DiskAdmission());
         StoppedState.replay(ReplicaContext.config(node, partition.getId()), state);
         List<Group> due =
