@@ -27,7 +27,12 @@ public final class PrincipalName {
     /// The plainest spelling of `spelled`: a name, a distinguished name as in RFC 2253, or
     /// [#EVERYONE]. Throws an `IllegalArgumentException` if it can name no client.
     public static String of(String spelled) {
-        Subject subject = subject(spelled);
+        return whole(subject(spelled));
+    }
+
+    /// The distinguished name of `subject`, or else its name. Unlike a short name, this tells
+    /// clients apart, so it says whose share of a limit a client uses.
+    public static String whole(Subject subject) {
         return subject.distinguishedName().orElse(subject.name());
     }
 

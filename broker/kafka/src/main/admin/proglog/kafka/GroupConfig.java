@@ -56,7 +56,7 @@ record GroupConfig(Topics topics, String name) {
             Caller caller) {
         return batch.configureGroup(
                 name,
-                caller.subject().name(),
+                caller.principal(),
                 chosen -> {
                     change.accept(chosen, settings());
                     chosen.replaceAll((key, value) -> GroupSetting.named(key).checked(value));

@@ -36,7 +36,7 @@ final class FetchSessions {
     }
 
     private FetchSession open(FetchRequestData request, Connection connection) {
-        String principal = connection.caller().subject().name();
+        String principal = connection.caller().principal();
         Holder holder = new Holder(Holder.key(principal), principal, "");
         return new FetchSession(
                 request, connection::wake, (more, claim) -> take(holder, more, claim));

@@ -110,7 +110,7 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
                 .setOffset(offset)
                 .setLeaderEpoch(leaderEpoch)
                 .setMetadata(metadata)
-                .setCommitter(Holder.key(caller.subject().name()));
+                .setCommitter(Holder.key(caller.principal()));
     }
 
     private static CompletableFuture<?> store(

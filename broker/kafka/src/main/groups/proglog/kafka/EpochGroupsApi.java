@@ -103,7 +103,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
             Optional<Outcome> outcome =
                     coordinator.with(led -> {
                         if (request.memberEpoch() == Heartbeat.JOINS) {
-                            led.room().joins(name, caller.subject().name());
+                            led.room().joins(name, caller.principal());
                         }
                         return mayRetry && patterns.areStale(led.topics())
                                 ? Optional.empty()

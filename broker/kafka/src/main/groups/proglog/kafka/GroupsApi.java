@@ -85,7 +85,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
         Runnable mayMix = mixed.prepare(data.groupId(), true);
         Supplier<JoinGroupResponseData> response =
                 coordinator.with(led -> {
-                    led.room().joins(data.groupId(), connection.caller().subject().name());
+                    led.room().joins(data.groupId(), connection.caller().principal());
                     Optional<ClassicMembers> among = ClassicMembers.of(led, data.groupId());
                     if (among.isEmpty()) {
                         var joining = join(led, data, request.version(), member);

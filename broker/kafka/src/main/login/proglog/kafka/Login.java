@@ -30,6 +30,8 @@ import proglog.kafka.SaslExchange.Challenge;
 import proglog.kafka.SaslExchange.Failure;
 import proglog.kafka.SaslExchange.Outcome;
 import proglog.kafka.SaslExchange.Success;
+import proglog.security.LogText;
+import proglog.security.PrincipalName;
 import proglog.security.Subject;
 
 /// Stands in front of the [FrameReader] on a listener with passwords, and removes itself once the
@@ -121,7 +123,7 @@ final class Login extends ChannelInboundHandlerAdapter {
         if (event instanceof SslHandshakeCompletionEvent tls && tls.isSuccess()) {
             Optional<Subject> known = principalWithoutLogin();
             hasPrincipal = known.isPresent();
-            known.ifPresent(subject -> client.identify(subject.toString()));
+            known.ifPresent(subject -> client.identify(LogText.of(PrincipalName.whole(subject))));
             if (!hasPrincipal) {
                 client.slot().use(NEWCOMER);
             } else if (client.takeSlot(slots)) {

@@ -30,6 +30,7 @@ import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.named.KafkaBatch;
 import proglog.named.Partition;
+import proglog.security.LogText;
 
 /// Handles the requests of one client in order, on its own virtual thread. Only that thread calls
 /// this class, except that the event loop delivers the requests.
@@ -83,7 +84,7 @@ final class Connection implements FrameReader.Receiver {
 
     static Connection start(
             Client client, Caller caller, ConnectionSlots.Slot slot, RequestHandler apis) {
-        client.identify(caller.subject().toString());
+        client.identify(LogText.of(caller.principal()));
         Connection connection = new Connection(client, caller, slot, apis);
         client.channel().closeFuture().addListener(_ -> connection.wake());
         connection.thread.start();

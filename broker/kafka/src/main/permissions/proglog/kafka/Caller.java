@@ -14,6 +14,7 @@ import proglog.named.Permissions;
 import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleEntry.Resource;
 import proglog.security.Authorizer;
+import proglog.security.PrincipalName;
 import proglog.security.Subject;
 
 /// The client of a connection, and its permissions. Thread-safe.
@@ -60,6 +61,11 @@ record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> r
         } catch (SSLPeerUnverifiedException _) {
             return Optional.empty();
         }
+    }
+
+    /// The name under which it uses its shares of the limits.
+    String principal() {
+        return PrincipalName.whole(subject);
     }
 
     /// Whether it may perform one of Kafka's operations, for a response that lists those.

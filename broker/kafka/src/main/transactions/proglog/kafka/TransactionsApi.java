@@ -75,7 +75,7 @@ record TransactionsApi(Topics topics, LateRequests late) {
                             topics.transactions()
                                     .init(
                                             id,
-                                            caller.subject().name(),
+                                            caller.principal(),
                                             request.transactionTimeoutMs(),
                                             present,
                                             deadline());

@@ -40,6 +40,7 @@ import proglog.named.ActiveProducer;
 import proglog.named.LaterRoom;
 import proglog.named.Partition;
 import proglog.security.Action;
+import proglog.security.PrincipalName;
 import proglog.security.Subject;
 
 @Tag("seconds")
@@ -171,7 +172,8 @@ final class ProduceApiTest {
                                         Compression.NONE, id, (short) 0, 0, KEYLESS),
                                 "shared");
         Caller sink = EmbeddedClient.caller(Action.PRODUCE);
-        Caller billing = new Caller(new Subject("billing"), sink.address(), Optional.empty());
+        Subject namesake = PrincipalName.subject("CN=produce,OU=billing");
+        Caller billing = new Caller(namesake, sink.address(), Optional.empty());
         try (var other = new EmbeddedClient(billing, this::handle)) {
             other.send(first.apply(0), VERSION);
             var _ = results(other);
@@ -185,7 +187,7 @@ final class ProduceApiTest {
                                         broker.topics().partition("shared", 0).orElseThrow(),
                                         shared,
                                         801,
-                                        sink.subject().name()))
+                                        sink.principal()))
                 .get()
                 .asString()
                 .startsWith("the principal 'produce' has used up its share");

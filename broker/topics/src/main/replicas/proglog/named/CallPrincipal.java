@@ -8,6 +8,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import proglog.security.PrincipalName;
 import proglog.security.Subject;
 
 /// Tells a replica's service the principal of its client, who may have called another node. That
@@ -21,7 +22,7 @@ final class CallPrincipal implements ServerInterceptor {
 
     /// The principal of a call on the port for clients; empty without TLS.
     static String ofClient() {
-        return Subject.current().map(Subject::name).orElse("");
+        return Subject.current().map(PrincipalName::whole).orElse("");
     }
 
     /// The headers with which a replica gets that call. They have nothing that the client has sent.
