@@ -8,8 +8,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -33,6 +35,7 @@ import proglog.Deadline;
 import proglog.named.KafkaBatch;
 import proglog.named.Partition;
 import proglog.security.Action;
+import proglog.security.PrincipalName;
 
 /// The topic `orders` has the offsets 1 to 3, each in a batch of about 570 bytes. A fetch may wait
 /// longer than a test does, so a response shows that the wait has ended early.
@@ -45,7 +48,7 @@ final class FetchApiTest {
     @AutoClose private static LoneBroker broker;
 
     private final MemoryPool memory = new MemoryPool(PLENTY);
-    private final FetchSessions sessions = new FetchSessions(3); // a principal gets 2
+    private FetchSessions sessions = new FetchSessions(3); // a principal gets 2
     private final CompletableFuture<Thread> handler = new CompletableFuture<>();
 
     @AutoClose
@@ -290,6 +293,34 @@ final class FetchApiTest {
         assertThat(inSession(id - 1, 1, request()).errorCode()).isEqualTo(notFound);
         assertThat(inSession(id, -1, request()).sessionId()).isZero();
         assertThat(inSession(id, 1, request()).errorCode()).isEqualTo(notFound);
+    }
+
+    private EmbeddedClient certified(String name) {
+        var address = EmbeddedClient.caller(Action.CONSUME).address();
+        return new EmbeddedClient(
+                new Caller(PrincipalName.subject(name), address, Optional.empty()), this::handle);
+    }
+
+    private static int sessionId(EmbeddedClient consumer, FetchTopic... topics) {
+        consumer.send(request(topics).setSessionEpoch(0).setMinBytes(0), VERSION);
+        return ((FetchResponseData) consumer.receive()).sessionId();
+    }
+
+    @Test
+    void aPrincipalThatHasFilledItsShareLeavesASessionToAnother() {
+        sessions = new FetchSessions(16); // a principal gets 14
+        FetchTopic[] many =
+                IntStream.range(0, 14)
+                        .mapToObj(i -> from("topic-" + i, 0))
+                        .toArray(FetchTopic[]::new);
+        try (var shop = certified("CN=app,OU=shop");
+                var moreOfShop = certified("CN=app,OU=shop");
+                var billing = certified("CN=app,OU=billing")) {
+            assertThat(sessionId(shop, many)).isPositive();
+
+            assertThat(sessionId(moreOfShop, from("orders", 4))).isZero();
+            assertThat(sessionId(billing, from("orders", 4))).isPositive();
+        }
     }
 
     @Test
