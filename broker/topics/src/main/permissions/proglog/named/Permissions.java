@@ -72,8 +72,12 @@ public final class Permissions {
 
     /// Whether the client has `need` on the topic of `partition`. An empty name is the default log.
     /// That log and `kafka:groups` are no topics, so the client needs an action that gives the
-    /// operation, on the default log or on all groups.
+    /// operation, on the default log or on all groups. The name `*` asks for all topics, so a
+    /// stored denial on any of them counts.
     public boolean hasOnPartition(Need need, String partition) {
+        if (partition.equals(Permission.ANY_NAME)) {
+            return need == Need.NOTHING || need.grants().stream().anyMatch(this::holdsOnAllTopics);
+        }
         if (!partition.isEmpty() && !partition.equals(PartitionNames.GROUPS)) {
             return has(need, PartitionNames.topic(partition));
         }
@@ -96,6 +100,13 @@ public final class Permissions {
                         .clearRetention()
                         .setHidesSettings(true)
                         .build();
+    }
+
+    private boolean holdsOnAllTopics(Grant grant) {
+        return grant.kind() == Grant.Kind.OPERATION && grant.isOnTopic()
+                ? acl.decide(subject, grant.resource(), Permission.ANY_NAME, grant.operation())
+                        .isAllowed()
+                : holds(grant, Permission.ANY_NAME);
     }
 
     private boolean holds(Grant grant, String requested) {

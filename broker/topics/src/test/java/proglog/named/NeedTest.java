@@ -77,6 +77,26 @@ final class NeedTest {
         assertThat(app.hasOnPartition(Need.MOVE_TOPIC, "kafka:groups")).isEqualTo(groups);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "app logs/a deny delete, true, true",
+        "app logs/a deny alter-configs, false, true",
+        "app logs/prod-* deny alter-configs, false, true",
+        "app groups/a deny delete, true, true",
+        "app groups/prod-* deny alter-configs, true, false"
+    })
+    void theHoldOnExpiryMindsEachDenialOfAlterConfigs(
+            String denial, boolean topics, boolean groups) {
+        for (Permissions caller :
+                List.of(
+                        of("app", "app logs/* manage;app groups/* manage;" + denial),
+                        of("root", denial.replace("app ", "root ")))) {
+            assertThat(caller.hasOnPartition(Need.CONFIGURE_TOPIC, "*")).isEqualTo(topics);
+            assertThat(caller.hasOnPartition(Need.CONFIGURE_TOPIC, "kafka:groups"))
+                    .isEqualTo(groups);
+        }
+    }
+
     @Test
     void alterOnATopicGrowsItAndMovesNothing() {
         Permissions app = of("app", "app logs/a alter");
