@@ -101,6 +101,11 @@ final class ReloadedFiles<T> implements AutoCloseable {
         parser = change.apply(parser);
     }
 
+    /// Lets a parser that rejects a change put a part of it in effect.
+    synchronized void use(T value) {
+        current = value;
+    }
+
     /// Makes the next check parse the files, even if they have not changed.
     synchronized void parseAgain() {
         seen = new FileContents(Map.of());

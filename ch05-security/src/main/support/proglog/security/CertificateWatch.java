@@ -44,12 +44,24 @@ public final class CertificateWatch {
         List<String> faults = newFaults(next.material());
         heldBack = faults.isEmpty() ? Optional.empty() : Optional.of(next.material());
         if (!faults.isEmpty()) {
-            throw new IOException(String.join("; ", faults));
+            String note = useAuthorities(next.material()) ? "; only the new CA file applies" : "";
+            throw new IOException(String.join("; ", faults) + note);
         }
         return next;
     }
 
-    // A change of the CA file alone always applies, because it may revoke a CA's clients.
+    // A change of the CAs is never held back, because it may revoke a CA's clients.
+    private boolean useAuthorities(TlsMaterial next) throws IOException {
+        TlsMaterial old = files.current().material();
+        if (old.authorities().equals(next.authorities())) {
+            return false;
+        }
+        files.use(
+                TlsContexts.of(
+                        new TlsMaterial(old.identity(), next.authorities(), next.authorityFile())));
+        return true;
+    }
+
     private List<String> newFaults(TlsMaterial next) {
         OwnCertificate before = judged(files.current().material());
         OwnCertificate after = judged(next);

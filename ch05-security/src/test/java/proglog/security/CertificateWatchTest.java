@@ -128,6 +128,32 @@ final class CertificateWatchTest {
     }
 
     @Test
+    void removesAnAuthorityWhileACertificateIsHeldBack() throws IOException {
+        CertificateWatch watch = watch(HERE);
+        TlsMaterial first = tls.files().current().material();
+        String own = Files.readString(files.authority());
+        Pki.write(files.authority(), own + Files.readString(others.authorityFile()));
+        assertThat(tls.check()).isTrue();
+        assertThat(loads(ours, Role.SERVER, Pki.FUTURE, HERE)).isFalse();
+        assertThat(tls.files().current().material().authorities()).hasSize(2);
+
+        Pki.write(files.authority(), own);
+        var _ = tls.check();
+
+        assertThat(watch.check()).isEmpty();
+        TlsMaterial inForce = tls.files().current().material();
+        assertThat(inForce.authorities()).isEqualTo(first.authorities());
+        assertThat(inForce.identity().orElseThrow().chain())
+                .isEqualTo(first.identity().orElseThrow().chain());
+        assertThat(tls.isNewest()).isFalse();
+        assertThat(logged.lines().getLast()).contains("only the new CA file applies");
+
+        now = Pki.FUTURE.from();
+        assertThat(watch.check()).isEmpty();
+        assertThat(tls.isNewest()).isTrue();
+    }
+
+    @Test
     void takesTheRootInTheCertificatesFileForOneThatClientsTrust() throws IOException {
         CertificateWatch watch = watch(HERE);
         assertThat(loads(others, Role.SERVER, Pki.NOW, HERE)).isFalse();
