@@ -3,8 +3,10 @@ package proglog.named;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import proglog.Bytes;
@@ -62,8 +64,24 @@ record Eviction(long below, boolean takesAll, OptionalInt key) {
         return batch.hour() <= BatchTable.hour(started + LEAST_AGE.toMillis());
     }
 
-    /// If this takes a batch, it takes the earlier ones of its producer, so no sequence has a gap.
-    boolean takes(Row batch) {
+    /// The batches that go from `table`. With a batch go the earlier ones of its producer, whatever
+    /// their key is: if one stayed as its last, the producer's next batch would seem to leave a
+    /// gap.
+    Predicate<Row> takenFrom(BatchTable table) {
+        Set<Row> earlier = new HashSet<>();
+        if (key.isPresent()) { // without one, all versions must take the same batches
+            table.forEach(row -> {
+                if (takes(row)) {
+                    table.of(row.producer()).stream()
+                            .filter(one -> one.offset() < row.offset() && !takes(one))
+                            .forEach(earlier::add);
+                }
+            });
+        }
+        return row -> takes(row) || earlier.contains(row);
+    }
+
+    private boolean takes(Row batch) {
         return batch.offset() < below
                 && key.orElse(batch.key()) == batch.key()
                 && (takesAll || isShortLived(batch));

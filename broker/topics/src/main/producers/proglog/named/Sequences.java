@@ -272,7 +272,8 @@ final class Sequences {
     /// Applies `eviction` to all but the `spared` producers.
     synchronized void evict(Eviction eviction, Set<Long> spared) {
         applied.removeIf(
-                row -> eviction.takes(row) && !spared.contains(row.producer()), this::forgot);
+                eviction.takenFrom(applied).and(row -> !spared.contains(row.producer())),
+                this::forgot);
     }
 
     private void forgot(Row batch) {

@@ -282,6 +282,27 @@ final class SequencesTest {
     }
 
     @Test
+    void evictsTheEarlierBatchesOfAProducerThatHaveAnotherKey() {
+        long upgraded = startedNow(0);
+        applied(upgraded + 100, 0, 0, 0);
+        for (int batch = 0; batch < 5; batch++) {
+            holder = batch < 3 ? 0 : Holder.key("sink");
+            applied(upgraded, 0, 10 * batch, 10 + 10L * batch);
+        }
+        for (int i = 1; i <= 6; i++) {
+            applied(upgraded + i, 0, 0, 50 + 10L * i);
+        }
+        millis += DAY / 6;
+        int sink = BatchTable.key(holder);
+
+        assertThat(evict(OptionalInt.of(sink), Set.of())).isTrue();
+
+        assertThat(propose(upgraded, 0, 50)).isNotDone();
+        assertThat(sequences.holdings(millis).byPrincipal())
+                .isEqualTo(Map.of(0, 64L, sink, 6 * 64L));
+    }
+
+    @Test
     void aFloodOfRecentProducersEvictsNoLongLivedOne() {
         millis += DAY / 12;
         applied(YOUNG, 0, 0, 0);
