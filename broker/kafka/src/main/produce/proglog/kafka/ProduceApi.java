@@ -225,7 +225,7 @@ final class ProduceApi {
         }
 
         private String principal() {
-            return connection.caller().principal();
+            return room.counted(connection.caller().principal());
         }
 
         private void reject(Errors error, Optional<String> obstacle) {

@@ -122,6 +122,17 @@ public final class ReplicaRoom {
                                 .formatted(topic(partition)));
     }
 
+    /// The principal for which a batch of `principal` counts now. Does not block.
+    public String counted(String principal) {
+        return counted(routes.node().registry(), principal);
+    }
+
+    // A replica of format 7 would remember the batch without its principal, so that a later
+    // eviction would take other batches there. Beside one, all batches count for no principal.
+    static String counted(RegistryEditor registry, String principal) {
+        return registry.mayUse(ClusterFormat.SHARES) ? principal : "";
+    }
+
     /// Like the next method, for a producer whose principal is not known.
     public Optional<String> obstacleToProducer(LogState partition, Partition led, long producer) {
         return obstacleToProducer(partition, led, producer, "");
