@@ -103,7 +103,7 @@ public final class Permissions {
     }
 
     private boolean holdsOnAllTopics(Grant grant) {
-        return grant.kind() == Grant.Kind.OPERATION && grant.isOnTopic()
+        return (grant.kind() == Grant.Kind.OPERATION && grant.isOnTopic())
                 ? acl.decide(subject, grant.resource(), Permission.ANY_NAME, grant.operation())
                         .isAllowed()
                 : holds(grant, Permission.ANY_NAME);
