@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The projects that earlier versions made get today's stages. That of commit cd478c48 has chapter
 /// 1 solved. That of commit 909aef46 has every model answer. Those of commits 92571253 and 58008a36
-/// are on the main road, and solved up to Raft.
+/// are on the main road, and solved up to Raft. That of commit 49fcd708 has every model answer of
+/// the main road.
 @Tag("seconds")
 final class EarlierProjectTest {
 
@@ -33,7 +34,8 @@ final class EarlierProjectTest {
         "cd478c48, full, next: stage file",
         "909aef46, full, next: stage server-log",
         "92571253, main, next: stage elections",
-        "58008a36, main, next: stage elections"
+        "58008a36, main, next: stage elections",
+        "49fcd708, main, next: ./learn exam"
     })
     void getsTheNewStagesAndKeepsEveryLine(String commit, String road, String next)
             throws IOException {
