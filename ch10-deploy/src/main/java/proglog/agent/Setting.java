@@ -27,7 +27,7 @@ public enum Setting {
             SettingType.TEXT,
             "proglog",
             "id of the cluster; nodes with another id, or of another restore or recovery, are"
-                + " rejected"),
+                    + " rejected"),
     BIND_ADDR(SettingType.TEXT, "127.0.0.1", "address on which all ports listen"),
     ADVERTISE_ADDR(
             SettingType.TEXT,
