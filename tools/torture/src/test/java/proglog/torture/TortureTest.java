@@ -54,9 +54,10 @@ final class TortureTest {
     void keepsEveryPromise() throws Exception {
         RequiredCapabilities.require();
         StringWriter logFile = new StringWriter();
+        StringWriter progress = new StringWriter();
         CommandLine command = Main.commandLine(settings -> settings.with(KINDS, BRISK, nodes()));
         command.setOut(new PrintWriter(logFile, true));
-        command.setErr(new PrintWriter(logFile, true));
+        command.setErr(new PrintWriter(progress, true));
 
         int exitCode =
                 command.execute(
@@ -75,11 +76,13 @@ final class TortureTest {
                         "--acl",
                         ACCESS_LIST.toString());
 
+        System.out.println(progress);
         System.out.println(logFile);
         if (exitCode != 0) {
             printLastLines();
         }
-        assertThat(exitCode).as(logFile.toString()).isZero();
+        assertThat(exitCode).as("%s%s", progress, logFile).isZero();
+        assertThat(progress.toString()).contains("\nfault 1 ");
         assertThat(logFile.toString())
                 .startsWith("# Torture: passed\n\n" + KINDS.size() + " faults in ")
                 .contains("\n| longest | ");
