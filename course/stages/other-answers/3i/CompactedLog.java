@@ -1,9 +1,12 @@
 package mylog.compaction;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -84,8 +87,13 @@ public final class CompactedLog implements KeyedLog {
             throw new IOException("a sync has failed");
         }
         hasFailed = true;
-        try (FileChannel channel = FileChannel.open(path)) {
+        boolean isDirectory = Files.isDirectory(path);
+        try (FileChannel channel = FileChannel.open(path, isDirectory ? READ : WRITE)) {
             channel.force(true);
+        } catch (AccessDeniedException e) {
+            if (!isDirectory) { // Windows opens no directory
+                throw e;
+            }
         }
         hasFailed = false;
     }

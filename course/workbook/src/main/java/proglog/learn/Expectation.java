@@ -1,10 +1,11 @@
 package proglog.learn;
 
+import java.util.List;
 import java.util.Optional;
 
 /// How a trial of a stage's checks should end. Immutable.
 ///
-/// @param words what the failure of a red trial must say; empty if any failure will do
+/// @param words what the failure or the warning must say; empty if any failure will do
 record Expectation(Stage stage, Trial trial, Verdict verdict, String words) {
 
     // Of a failure. A terminal wraps a long sentence by itself.
@@ -13,6 +14,8 @@ record Expectation(Stage stage, Trial trial, Verdict verdict, String words) {
 
     enum Verdict {
         RED,
+        /// green, with a warning
+        WARNED,
         GREEN,
         /// for a kind of check that most stages do not have
         GREEN_OR_EMPTY
@@ -31,7 +34,7 @@ record Expectation(Stage stage, Trial trial, Verdict verdict, String words) {
         }
         String said = findings.isGreen() ? "green" : String.join("\n", findings.firstFailure());
         if (verdict != Verdict.RED) {
-            return findings.isGreen() ? Optional.empty() : should("be green", said);
+            return findings.isGreen() ? problem(findings.warnings()) : should("be green", said);
         }
         if (outcome.results().stream().allMatch(Result::isOk) || !said.contains(words)) {
             return should(words.isEmpty() ? "fail" : "fail with '" + words + "'", said);
@@ -42,6 +45,16 @@ record Expectation(Stage stage, Trial trial, Verdict verdict, String words) {
                         "fail in at most %s lines of %s characters"
                                 .formatted(MOST_LINES, MOST_COLUMNS),
                         said);
+    }
+
+    private Optional<String> problem(List<String> warnings) {
+        String said = warnings.isEmpty() ? "no warning" : String.join("\n", warnings);
+        if (verdict == Verdict.WARNED) {
+            return said.contains(words)
+                    ? Optional.empty()
+                    : should("warn with '" + words + "'", said);
+        }
+        return warnings.isEmpty() ? Optional.empty() : should("get no warning", said);
     }
 
     private Optional<String> should(String what, String said) {

@@ -63,7 +63,15 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
         return results().isEmpty() ? Route.State.OPEN : Route.State.GREEN;
     }
 
-    /// The scores, and why checks could not run.
+    /// The warnings among the [#remarks].
+    List<String> warnings() {
+        return notes().stream()
+                .filter(note -> note.kind() == Note.Kind.WARNING)
+                .map(Note::line)
+                .toList();
+    }
+
+    /// The scores, the warnings, and why checks could not run.
     List<String> remarks() {
         return notes().stream().map(Note::line).distinct().toList();
     }

@@ -18,7 +18,8 @@ record Mistake(String name, String text) {
     static final String FOLDER = "course/stages/mistakes";
 
     private static final Pattern RULE = Pattern.compile("(?m)^rule: (.+)$");
-    private static final Pattern SAYS = Pattern.compile("(?m)^says: (.+)$");
+    private static final Pattern SAYS = Pattern.compile("(?m)^(?:says|warns): (.+)$");
+    private static final Pattern WARNS = Pattern.compile("(?m)^warns: ");
     private static final Pattern CHANGE =
             Pattern.compile("(?ms)^in: (\\S+)$|^<<<<\n(.*?)\n?^====\n(.*?)\n?^>>>>$");
 
@@ -40,7 +41,12 @@ record Mistake(String name, String text) {
         }
     }
 
-    /// The words that the stage's failure must have.
+    /// Whether the stage stays green with this mistake, and only warns.
+    boolean isOnlyWarnedOf() {
+        return WARNS.matcher(text).find();
+    }
+
+    /// The words that the stage's failure or warning must have.
     String words() {
         Matcher says = SAYS.matcher(text);
         if (!says.find()) {

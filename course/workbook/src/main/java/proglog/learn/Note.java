@@ -14,6 +14,8 @@ record Note(Kind kind, Result about, String text) {
         SCORE,
         /// a part of the reader's work that a green test does not judge
         UNJUDGED,
+        /// a call in the reader's code that is wrong on another system
+        WARNING,
         /// why the test could not run on this machine
         UNCHECKED,
         /// the same for a test with the tag `optional`
@@ -43,6 +45,7 @@ record Note(Kind kind, Result about, String text) {
         return switch (kind) {
             case SCORE -> "  score: " + text;
             case UNJUDGED -> "  not checked: " + text;
+            case WARNING -> "  warning: " + text.replace("\n", "\n    ");
             case UNCHECKED -> "  " + text;
             case OPTIONAL -> "  its optional part was not checked: " + text;
         };

@@ -116,8 +116,10 @@ final class Route {
         return progress.get(GREEN + stage.id()).isPresent() && then < caught(stage);
     }
 
-    private int caught(Stage stage) {
-        return Mistake.of(answers.course().root(), stage).size();
+    private long caught(Stage stage) {
+        return Mistake.of(answers.course().root(), stage).stream()
+                .filter(mistake -> !mistake.isOnlyWarnedOf())
+                .count();
     }
 
     /// Gives a stage that is new to the project what is remembered of the stage that it was split

@@ -168,7 +168,10 @@ public final class StageProof {
                                 Trial trial =
                                         changed(right, answer, wrong, stage)
                                                 .called(called(mistake.name(), stage));
-                                expect(stage, trial, Optional.of(mistake.words()));
+                                Verdict verdict =
+                                        mistake.isOnlyWarnedOf() ? Verdict.WARNED : Verdict.RED;
+                                expected.add(
+                                        new Expectation(stage, trial, verdict, mistake.words()));
                             } else {
                                 compiler.compile(
                                         wrong.unlike(answer), below.behind(right.variant()));

@@ -160,6 +160,42 @@ final class StagesTest {
         assertThat(toy.learn("prove", "3a-six")).startsWith("2\n").contains("no mistake 3a-six");
     }
 
+    @Test
+    void leavesAStageGreenThatWarnsAndProvesThatOnlyMistakesWarn() throws IOException {
+        String test = "src/test/java/mylog/toy/Stage3aTest.java";
+        String warning =
+                """
+                package mylog.toy;
+                class Stage3aTest {
+                    @org.junit.jupiter.api.Test
+                    void adds(org.junit.jupiter.api.TestReporter reporter) {
+                        if (Sum.value() != 5) {
+                            reporter.publishEntry("warning", "It is open.\\nClose it.");
+                        }
+                    }
+                }
+                """;
+        toy.write(PROJECT + test, warning);
+        toy.write("course/stages/starter/" + test, warning);
+        String mistake = "warns: is open\nin: Sum.java\n<<<<\n4\n====\n%s\n>>>>\n";
+        toy.write("course/stages/mistakes/3a-five.txt", mistake.formatted("5"));
+        toy.write("course/stages/mistakes/3a-six.txt", mistake.formatted("6"));
+
+        assertThat(toy.learn("check", "3a"))
+                .startsWith("0\ngreen: stage sum")
+                .contains("\n  warning: It is open.\n    Close it.\n");
+        assertThat(toy.learn("prove", "3a-five", "3a-six"))
+                .isEqualTo(
+                        """
+                        1
+                        3a-five, in stage sum should warn with 'is open':
+                        no warning
+                        stage sum: 2 mistakes, 1 problems
+                        """);
+        assertThat(toy.learn("prove", "--answers", "3a"))
+                .startsWith("1\nthe answer, in stage sum should get no warning:");
+    }
+
     private void writeRules(String prose, String quote) throws IOException {
         String lesson = toy.read("ch03-toy/README.md");
         toy.write(

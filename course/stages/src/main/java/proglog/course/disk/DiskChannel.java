@@ -57,6 +57,10 @@ final class DiskChannel extends FileChannel {
         return path;
     }
 
+    Node node() {
+        return node;
+    }
+
     @Override
     public int read(ByteBuffer target) throws IOException {
         return access(() -> {
@@ -180,6 +184,9 @@ final class DiskChannel extends FileChannel {
     @Override
     public void force(boolean metaData) throws IOException {
         access(() -> {
+            if (!writes) {
+                disk.rules.syncWithoutWriting(path, node);
+            }
             disk.sync(path, node);
             return this;
         });

@@ -162,6 +162,7 @@ final class DiskProvider extends FileSystemProvider {
                 }
                 requireRemovable(to);
             }
+            disk.rules.rename(from.path(), from.existing(), to.path(), to.node());
             if (from.folder().equals(to.folder())) {
                 to.folder().change(Map.of(from.name(), Optional.empty(), to.name(), moved));
             } else {
@@ -193,11 +194,13 @@ final class DiskProvider extends FileSystemProvider {
     public DirectoryStream<Path> newDirectoryStream(
             Path path, DirectoryStream.Filter<? super Path> filter) throws IOException {
         List<String> names;
+        SimulatedDisk.Listing open;
         synchronized (disk) {
             if (!(entry(path).existing() instanceof Node.Folder folder)) {
                 throw new NotDirectoryException(path.toString());
             }
             names = new ArrayList<>(folder.visible.keySet());
+            open = new SimulatedDisk.Listing(path.toString(), folder);
         }
         names.sort(Comparator.comparingInt(name -> name.hashCode() * 0x9E3779B9));
         List<Path> accepted = new ArrayList<>();
@@ -207,7 +210,7 @@ final class DiskProvider extends FileSystemProvider {
             }
         }
         Object listing = new Object();
-        disk.listings.put(listing, "the listing of " + path);
+        disk.listings.put(listing, open);
         return new DirectoryStream<>() {
             @Override
             public Iterator<Path> iterator() {

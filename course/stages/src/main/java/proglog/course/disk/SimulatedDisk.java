@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import proglog.course.Warning;
 import proglog.course.disk.Operation.Kind;
 
 /// A disk in memory. For many threads: it is its own lock, and makes one operation at a time.
@@ -27,9 +28,13 @@ public final class SimulatedDisk {
 
     private record Page(Node.File file, int number) {}
 
+    /// An open directory stream.
+    record Listing(String path, Node.Folder folder) {}
+
     final Node.Folder root;
+    final WindowsRules rules;
     final Set<DiskChannel> channels = new HashSet<>();
-    final Map<Object, String> listings = new ConcurrentHashMap<>(); // the open directory streams
+    final Map<Object, Listing> listings = new ConcurrentHashMap<>();
 
     private final FileSystem fileSystem = new DiskFileSystem(this);
     private final Faults faults = new Faults(this);
@@ -38,11 +43,17 @@ public final class SimulatedDisk {
 
     /// An empty disk.
     public SimulatedDisk() {
-        this(new Node.Folder());
+        this(_ -> {});
     }
 
-    private SimulatedDisk(Node.Folder root) {
+    /// An empty disk. It and its copies tell `warnings` of each call that breaks a rule of Windows.
+    public SimulatedDisk(Consumer<Warning> warnings) {
+        this(new Node.Folder(), warnings);
+    }
+
+    private SimulatedDisk(Node.Folder root, Consumer<Warning> warnings) {
         this.root = root;
+        this.rules = new WindowsRules(this, warnings);
     }
 
     /// A path on this disk, such as `/data`.
@@ -61,7 +72,8 @@ public final class SimulatedDisk {
 
     /// The disk after the process is killed: nothing is lost, and what was not synced still is not.
     public synchronized SimulatedDisk copy() {
-        return new SimulatedDisk((Node.Folder) copy(root, new IdentityHashMap<>()));
+        return new SimulatedDisk(
+                (Node.Folder) copy(root, new IdentityHashMap<>()), rules.warnings());
     }
 
     private static Node copy(Node node, IdentityHashMap<Node, Node> copies) {
@@ -80,7 +92,8 @@ public final class SimulatedDisk {
     /// The disk after the power has failed.
     public synchronized SimulatedDisk after(PowerCut cut) {
         Node torn = files().get(cut.file());
-        return new SimulatedDisk((Node.Folder) after(cut, root, torn == null ? root : torn));
+        return new SimulatedDisk(
+                (Node.Folder) after(cut, root, torn == null ? root : torn), rules.warnings());
     }
 
     private static Node after(PowerCut cut, Node node, Node torn) {
@@ -163,7 +176,9 @@ public final class SimulatedDisk {
 
     /// The paths of the channels that are open, and the listings of folders that are.
     public synchronized List<String> openFiles() {
-        return Stream.concat(channels.stream().map(DiskChannel::path), listings.values().stream())
+        return Stream.concat(
+                        channels.stream().map(DiskChannel::path),
+                        listings.values().stream().map(open -> "the listing of " + open.path()))
                 .sorted()
                 .toList();
     }

@@ -11,6 +11,8 @@
 /// - After a power cut, a byte that was written and not synced may be anything. No other byte
 ///   changes.
 /// - A sync that fails drops its writes. Programs still see them, and later syncs succeed.
+///
+/// Where Linux and Windows differ, the disk acts as Linux does, and warns ([WindowsRules]).
 @NullMarked
 package proglog.course.disk;
 

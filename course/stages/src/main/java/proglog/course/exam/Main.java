@@ -3,6 +3,7 @@ package proglog.course.exam;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import proglog.course.ReadersRaft;
 import proglog.course.WaitingThreads;
+import proglog.course.Warnings;
 import proglog.course.disk.SimulatedDisk;
 
 /// Counts the rungs of the reader's node. With a directory for certificates as its argument, it
@@ -52,17 +54,22 @@ final class Main {
     }
 
     private static List<String> count(ReadersNode readers) throws IOException {
-        Promises.check(readers);
+        Warnings warnings = new Warnings();
+        Promises.check(readers, warnings);
         try (GatedNode node =
-                GatedNode.start(readers, new SimulatedDisk(), GatedRaft.Stored.NOTHING)) {
+                GatedNode.start(readers, new SimulatedDisk(warnings), GatedRaft.Stored.NOTHING)) {
             AppendCounts appends = new AppendCounts(node, new Ledger());
             var failover =
                     new FailoverCount(
                             ReadersRaft.beside(node.running()), node.raft().electionTimeout());
-            return List.of(
-                    Rung.SYNC_ONCE.line(appends.syncs()),
-                    Rung.SHARE_AN_ENTRY.line(appends.entries()),
-                    Rung.FAIL_OVER_SOONER.line(failover.ticks()));
+            List<String> lines =
+                    new ArrayList<>(
+                            List.of(
+                                    Rung.SYNC_ONCE.line(appends.syncs()),
+                                    Rung.SHARE_AN_ENTRY.line(appends.entries()),
+                                    Rung.FAIL_OVER_SOONER.line(failover.ticks())));
+            warnings.all().forEach(warning -> lines.add("warning: " + warning));
+            return lines;
         }
     }
 }

@@ -4,24 +4,25 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import proglog.course.Warnings;
 import proglog.course.disk.PowerCut;
 import proglog.course.disk.SimulatedDisk;
 import proglog.v1.ProduceRequest;
 
 /// Tries what a node could give up for fewer syncs or entries. For one thread only.
-record Promises(ReadersNode readers, Ledger ledger) {
+record Promises(ReadersNode readers, Ledger ledger, Warnings warnings) {
 
     private static final PowerCut POWER_CUT = PowerCut.losingBytes(PowerCut.Names.NONE);
     private static final int LARGE_BYTES = 128 * 1024;
     private static final int SEVERAL = 4;
 
     /// @throws BrokenPromise if the node has given up anything
-    static void check(ReadersNode readers) throws IOException {
-        new Promises(readers, new Ledger()).check();
+    static void check(ReadersNode readers, Warnings warnings) throws IOException {
+        new Promises(readers, new Ledger(), warnings).check();
     }
 
     private void check() throws IOException {
-        SimulatedDisk disk = new SimulatedDisk();
+        SimulatedDisk disk = new SimulatedDisk(warnings);
         SimulatedDisk afterCut;
         GatedRaft.Stored stored;
         try (GatedNode node = GatedNode.start(readers, disk, GatedRaft.Stored.NOTHING)) {
@@ -40,7 +41,10 @@ record Promises(ReadersNode readers, Ledger ledger) {
                 "The power fails, and the node restarts from a snapshot and later entries.",
                 afterCut,
                 stored);
-        recover("A new node gets a snapshot and later entries.", new SimulatedDisk(), stored);
+        recover(
+                "A new node gets a snapshot and later entries.",
+                new SimulatedDisk(warnings),
+                stored);
         try (GatedNode node =
                 GatedNode.start(readers, disk.after(POWER_CUT), GatedRaft.Stored.NOTHING)) {
             ledger.compare(

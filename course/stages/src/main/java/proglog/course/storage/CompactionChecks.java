@@ -1,6 +1,7 @@
 package proglog.course.storage;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import proglog.course.Score;
+import proglog.course.Story;
+import proglog.course.Warning;
 import proglog.course.disk.Faults;
+import proglog.course.disk.Operation;
 import proglog.course.disk.PowerCut.Names;
 
 /// Stage 3i: compaction keeps the latest record of each key, whenever it is interrupted.
@@ -172,6 +176,46 @@ public abstract class CompactionChecks extends StorageChecks {
             log.tryCompact(ALL_TOMBSTONES);
             survive(log.run().now(), log, FAILURE);
         }
+    }
+
+    @Test
+    void triesADiskThatOpensNoDirectory() {
+        compactOnce(subject().onNewDisk(RECORDS)); // so that a failure below has only one cause
+        Run run = subject().onNewDisk("");
+        run.disk().faults().denyFolders();
+        try {
+            compactOnce(run);
+        } catch (Story story) {
+            warnings.accept(ofADeniedDirectory(story));
+        }
+    }
+
+    private void compactOnce(Run run) {
+        KeyedRun log = start(run, List.of());
+        fill(log);
+        run.succeed(
+                "compact",
+                () -> {
+                    log.log().compact(ALL_TOMBSTONES);
+                    return true;
+                });
+        restart(log).stop();
+    }
+
+    private static Warning ofADeniedDirectory(Story story) {
+        String advice =
+                "Windows opens no directory. Ignore that AccessDeniedException, as in stage"
+                        + " segments.";
+        for (Throwable cause = story; cause != null; cause = cause.getCause()) {
+            if (cause instanceof AccessDeniedException denied) {
+                String name = Operation.nameOf(String.valueOf(denied.getFile()));
+                String deed = "opens the directory %s, and the log fails if it cannot";
+                return Warning.of(
+                        "FileChannel.open", denied.getStackTrace(), deed.formatted(name), advice);
+            }
+        }
+        return new Warning(
+                "FileChannel.open", "opens a directory, and the log fails if it cannot", advice);
     }
 
     @Test

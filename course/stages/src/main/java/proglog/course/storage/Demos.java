@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import proglog.course.Log;
 import proglog.course.Story;
+import proglog.course.Warnings;
 import proglog.course.disk.PowerCut;
 import proglog.course.disk.PowerCut.Names;
 
@@ -121,6 +122,6 @@ public record Demos(LogOpener opener) {
     }
 
     private Subject subject() {
-        return new Subject(opener, new Watchdog(), SEGMENT_BYTES);
+        return new Subject(opener, new Watchdog(), new Warnings(), SEGMENT_BYTES);
     }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import proglog.course.Log;
 import proglog.course.SourceOrder;
+import proglog.course.Warnings;
 import proglog.course.disk.Faults;
 import proglog.course.disk.PowerCut;
 import proglog.course.disk.PowerCut.Names;
@@ -27,6 +28,7 @@ public abstract class StorageChecks {
     private static final int ROOMY_SEGMENT_BYTES = 1 << 14;
 
     @RegisterExtension final Watchdog watchdog = new Watchdog();
+    @RegisterExtension final Warnings warnings = new Warnings();
 
     /// Opens the log that is checked.
     protected abstract Log open(Path folder, int segmentBytes) throws IOException;
@@ -37,7 +39,7 @@ public abstract class StorageChecks {
     }
 
     final Subject subject(int segmentBytes) {
-        return new Subject(this::open, watchdog, segmentBytes);
+        return new Subject(this::open, watchdog, warnings, segmentBytes);
     }
 
     /// For a log whose segments are much larger than what one call may read.

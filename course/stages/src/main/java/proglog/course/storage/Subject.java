@@ -7,26 +7,28 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import proglog.course.Warnings;
 import proglog.course.disk.SimulatedDisk;
 
 /// The log under test, with one size of its segments. Immutable.
 ///
 /// @param folder the path of the log's folder, which a new disk lacks
-record Subject(LogOpener opener, Watchdog watchdog, int segmentBytes, String folder) {
+record Subject(
+        LogOpener opener, Watchdog watchdog, Warnings warnings, int segmentBytes, String folder) {
 
     private static final String PARENT = "/simulated";
 
-    Subject(LogOpener opener, Watchdog watchdog, int segmentBytes) {
-        this(opener, watchdog, segmentBytes, PARENT + "/data");
+    Subject(LogOpener opener, Watchdog watchdog, Warnings warnings, int segmentBytes) {
+        this(opener, watchdog, warnings, segmentBytes, PARENT + "/data");
     }
 
     Subject withFolder(String path) {
-        return new Subject(opener, watchdog, segmentBytes, path);
+        return new Subject(opener, watchdog, warnings, segmentBytes, path);
     }
 
     /// A process that has not opened the log yet, on a disk that lacks the log's folder.
     Run onNewDisk(String advice) {
-        SimulatedDisk disk = new SimulatedDisk();
+        SimulatedDisk disk = new SimulatedDisk(warnings);
         try (FileChannel root = FileChannel.open(disk.path("/"), READ)) {
             Files.createDirectory(disk.path(PARENT));
             root.force(true);

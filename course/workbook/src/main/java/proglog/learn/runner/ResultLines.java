@@ -60,7 +60,7 @@ final class ResultLines implements TestExecutionListener {
 
     @Override
     public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
-        for (String key : List.of("score", "unjudged")) {
+        for (String key : List.of("score", "unjudged", "warning")) {
             String text = entry.getKeyValuePairs().get(key);
             if (text != null) {
                 write(key.toUpperCase(Locale.ROOT), test, "\t" + flat(text));
