@@ -38,19 +38,23 @@ public record Comparison(Class<?> main, GossipNode.Factory own, GossipNode.Facto
             List<Cluster> both = List.of(left, right);
             System.out.printf(ROW, "what a and b see when", "your SWIM", "Atomix");
             row("c joins", both, true, Cluster::launch);
-            row("c hangs for 2 s", both, false, Duration.ofSeconds(2), one -> one.signal("STOP"));
-            row(
-                    "c goes on; 3 s pass",
-                    both,
-                    false,
-                    Duration.ofSeconds(3),
-                    one -> one.signal("CONT"));
-            row("c hangs", both, false, one -> one.signal("STOP"));
-            row("c goes on", both, true, one -> one.signal("CONT"));
+            if (System.getProperty("os.name", "").startsWith("Windows")) {
+                System.out.println(
+                        "(Windows has no signal that pauses a process, so c never hangs)");
+            } else {
+                hangs(both);
+            }
             row("c is killed", both, false, one -> one.c().destroyForcibly().waitFor());
             row("c returns", both, true, Cluster::launch);
             row("c leaves", both, false, one -> one.c().getOutputStream().close());
         }
+    }
+
+    private void hangs(List<Cluster> both) throws IOException, InterruptedException {
+        row("c hangs for 2 s", both, false, Duration.ofSeconds(2), one -> one.signal("STOP"));
+        row("c goes on; 3 s pass", both, false, Duration.ofSeconds(3), one -> one.signal("CONT"));
+        row("c hangs", both, false, one -> one.signal("STOP"));
+        row("c goes on", both, true, one -> one.signal("CONT"));
     }
 
     // Tells its port, and leaves when its input ends: also when the first process is gone.
