@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -80,7 +81,7 @@ record Protoc(CourseLibrary library) {
         try (Stream<Path> files = Files.list(kept)) {
             Path program =
                     files.filter(file -> file.toString().endsWith(".exe"))
-                            .findFirst()
+                            .max(Comparator.comparing(Protoc::isForThisMachine))
                             .orElseThrow(() -> new IOException("no program in " + kept));
             Path copy = Files.copy(program, folder.resolve(String.valueOf(program.getFileName())));
             if (!copy.toFile().setExecutable(true)) {
@@ -88,6 +89,12 @@ record Protoc(CourseLibrary library) {
             }
             return copy.toString();
         }
+    }
+
+    // A container or WSL may share the repository with its host, which has fetched its own
+    // programs.
+    private static boolean isForThisMachine(Path program) {
+        return program.toString().endsWith(platform() + ".exe");
     }
 
     private static void run(List<String> command, Path folder) throws IOException {
