@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.UUID;
 
@@ -32,7 +31,7 @@ record ClassCopies(Path root) {
             Path draft = Folders.made(copies.resolve(name + UUID.randomUUID()));
             Folders.copy(classes, draft);
             try {
-                Files.move(draft, copy, StandardCopyOption.ATOMIC_MOVE);
+                HeldFiles.rename(draft, copy);
             } catch (IOException e) {
                 if (!Files.exists(copy)) { // or another path to this repository has made it
                     throw new UncheckedIOException(e);

@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -100,18 +99,21 @@ record CourseLibrary(
         return repository().resolve(GROUP.replace('.', '/'));
     }
 
-    /// Brings the copy in the local Maven repository up to date.
-    void install() {
+    /// Brings the copy in the local Maven repository up to date. If another program holds the old
+    /// copy open, that copy stays: the checks of `./learn` do not use it.
+    void install(PrintStream out) {
         Path repository = repository();
         Path folder = installed().resolve(ARTIFACT, VERSION);
         String base = ARTIFACT + "-" + VERSION;
         List<String> dependencies =
-                jars.stream().map(jar -> dependency(repository.relativize(jar))).toList();
+                jars.stream().map(one -> dependency(repository.relativize(one))).toList();
         try {
             write(
                     folder.resolve(base + ".pom"),
                     pom(dependencies).getBytes(StandardCharsets.UTF_8));
-            if (write(folder.resolve(base + ".jar"), zipped(classes, ""))) {
+            Path jar = folder.resolve(base + ".jar");
+            byte[] content = zipped(classes, "");
+            if (!has(jar, content)) {
                 // So that a debugger can step into the checks.
                 List<Path> sources =
                         Module.withNeeds(root, MODULE).stream()
@@ -120,7 +122,15 @@ record CourseLibrary(
                                                 .stream())
                                 .toList();
                 write(folder.resolve(base + "-sources.jar"), zipped(sources, ".java"));
+                write(
+                        jar,
+                        content); // last, so that the next call completes what this one could not
             }
+        } catch (HeldFiles.StillHeldException e) {
+            out.printf(
+                    "Maven and your IDE still have the earlier checks: %s%n"
+                            + "  close your IDE, and run ./learn update%n",
+                    e.getMessage());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -181,14 +191,20 @@ record CourseLibrary(
         return bytes.toByteArray();
     }
 
-    // Whether the file was another before.
-    private static boolean write(Path file, byte[] content) throws IOException {
-        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) {
-            return false;
+    private static boolean has(Path file, byte[] content) throws IOException {
+        return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content);
+    }
+
+    private static void write(Path file, byte[] content) throws IOException {
+        if (has(file, content)) {
+            return;
         }
         Path draft =
                 Files.createDirectories(file.getParent()).resolve(UUID.randomUUID() + ".draft");
-        Files.move(Files.write(draft, content), file, StandardCopyOption.ATOMIC_MOVE);
-        return true;
+        try {
+            HeldFiles.rename(Files.write(draft, content), file);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
     }
 }

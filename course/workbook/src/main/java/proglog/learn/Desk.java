@@ -70,7 +70,7 @@ final class Desk {
             writeAll(chapter.mine(), texts);
             for (String name : before) {
                 if (!texts.containsKey(name)) {
-                    Files.delete(chapter.mine().resolve(name));
+                    HeldFiles.delete(chapter.mine().resolve(name));
                 }
             }
             return Optional.of(kept);
@@ -84,7 +84,7 @@ final class Desk {
         Path draft = fresh("draft");
         writeAll(draft, texts);
         Files.createDirectories(chapter.desk());
-        Files.move(draft, chapter.mine(), StandardCopyOption.ATOMIC_MOVE);
+        HeldFiles.rename(draft, chapter.mine());
     }
 
     /// The reference's members that have been written to `mine`. The list lies there too, so that
@@ -170,11 +170,7 @@ final class Desk {
                 Files.copy(target, draft, StandardCopyOption.COPY_ATTRIBUTES);
             }
             Files.writeString(draft, text);
-            Files.move(
-                    draft,
-                    target,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            HeldFiles.rename(draft, target);
         } finally {
             Files.deleteIfExists(draft);
         }

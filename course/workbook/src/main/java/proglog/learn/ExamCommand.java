@@ -152,7 +152,7 @@ record ExamCommand(Project project, PrintStream out) {
             return exitCode == 0 ? 2 : exitCode; // the reader's client may call System.exit
         }
         if (exitCode == 0) { // otherwise the files tell why one of our clusters has failed
-            Files.delete(Folders.emptied(folder));
+            HeldFiles.delete(Folders.emptied(folder));
         }
         boolean hasEnded = exitCode == 0 || exitCode == INCOMPLETE; // and not by Ctrl-C
         if (hasEnded && Boolean.parseBoolean(plan.getProperty("scored"))) {

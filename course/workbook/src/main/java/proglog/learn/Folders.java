@@ -26,7 +26,7 @@ final class Folders {
             if (Files.isDirectory(folder)) {
                 try (Stream<Path> files = Files.walk(folder)) {
                     for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                        Files.delete(file);
+                        HeldFiles.delete(file);
                     }
                 }
             }
@@ -105,7 +105,7 @@ final class Folders {
             for (Path folder : list(parent)) {
                 if (String.valueOf(folder.getFileName()).startsWith(prefix)
                         && Files.getLastModifiedTime(folder).toInstant().isBefore(limit)) {
-                    Files.delete(emptied(folder));
+                    HeldFiles.delete(emptied(folder));
                 }
             }
         } catch (IOException e) {

@@ -17,7 +17,7 @@ record NewCommand(Workbook workbook, PrintStream out) {
                         .orElseGet(() -> Project.of(workbook));
         boolean existed = project.exists();
         requireRoom(project);
-        CourseLibrary.copied(project.root(), out).install();
+        CourseLibrary.copied(project.root(), out).install(out);
         Path shown = project.shown(project.folder());
         if (existed) {
             new ProjectUpdate(project, out).update();

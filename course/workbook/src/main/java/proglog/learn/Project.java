@@ -83,7 +83,7 @@ record Project(Workbook workbook, Path folder) {
                 Module.read(folder, "").dependencies().size() > 1
                         || Chapter.read(folder.resolve("pom.xml")).contains("<scope>test<");
         if (library.isNew() || hasMore) {
-            library.install();
+            library.install(out);
         }
         if (!hasMore) {
             return library;
@@ -134,7 +134,7 @@ record Project(Workbook workbook, Path folder) {
             others.writeTo(folder);
             for (String name : replaced.texts().keySet()) {
                 if (!others.texts().containsKey(name)) {
-                    Files.delete(folder.resolve(name));
+                    HeldFiles.delete(folder.resolve(name));
                 }
             }
             return Optional.of(kept);
