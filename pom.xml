@@ -903,6 +903,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>libraries</id>
             <phase>package</phase>
             <goals>
@@ -1061,6 +1062,34 @@
         </pluginManagement>
       </build>
     </profile>
+
+    <profile>
+      <!-- Eclipse and VS Code, whose own compiler writes class files even for code with errors: see docs/ide.md. -->
+      <id>eclipse</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+      <build>
+        <!-- ./proglog and ./learn must start only what Maven has built. -->
+        <directory>${project.basedir}/target/eclipse</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <!-- Eclipse allows a package one such file, for main code and tests together. -->
+                <testExcludes>
+                  <testExclude>**/package-info.java</testExclude>
+                </testExcludes>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+
     <profile>
       <id>slow</id>
       <properties>
@@ -1193,6 +1222,7 @@
             </configuration>
             <executions>
               <execution>
+                <?m2e ignore?>
                 <id>format</id>
                 <phase>verify</phase>
                 <goals>
