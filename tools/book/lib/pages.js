@@ -38,6 +38,7 @@ const tasks = chapters.map((file) => file.replace('README.md', 'tasks/TASKS.md')
 const decisions = files('docs/decisions', /^\d{4}-.*\.md$/)
 const RUN = [
   'docs/installing.md',
+  'docs/ide.md',
   'docs/dev.md',
   'docs/guarantees.md',
   'docs/topics.md',
