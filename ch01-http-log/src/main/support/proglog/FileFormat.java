@@ -59,12 +59,7 @@ public enum FileFormat {
     /// The shell command that reads `file`, which is empty for a pipe. Except for a backup, it
     /// writes the content to standard output.
     public String reader(Optional<Path> file) {
-        String name = file.map(FileFormat::quoted).orElse("<file>");
+        String name = file.map(Path::toString).map(ShellWord::of).orElse("<file>");
         return reader + " " + name;
-    }
-
-    private static String quoted(Path file) {
-        String name = file.toString();
-        return name.matches("[\\w./:@%+=,-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
     }
 }

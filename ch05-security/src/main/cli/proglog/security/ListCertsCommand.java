@@ -29,8 +29,8 @@ import proglog.StandardOutput;
         },
         footer = {
             "  ./proglog certs list",
-            "  ./proglog certs list --dir /etc/proglog/certs >/dev/null   (in cron: mails a"
-                    + " warning)"
+            "In cron, this mails a warning:",
+            "  ./proglog certs list --dir /etc/proglog/certs >/dev/null"
         })
 final class ListCertsCommand extends CertsSubcommand {
 

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.Deadline;
+import proglog.ShellWord;
 import proglog.agent.v1.BackupRequest;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.jraft.NodeFiles;
@@ -95,8 +96,11 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
             throw Status.PERMISSION_DENIED
                     .withDescription(
                             ("%1$s is not permitted to read the hashes of passwords, which a backup"
-                                 + " holds; to allow it: proglog acl add %1$s %2$s consume")
-                                    .formatted(subject, Authorizer.ACCESS))
+                                 + " holds; to allow it: proglog acl add %2$s %3$s consume")
+                                    .formatted(
+                                            subject,
+                                            ShellWord.of(subject.toString()),
+                                            Authorizer.ACCESS))
                     .asRuntimeException();
         }
     }

@@ -5,6 +5,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
+import proglog.ShellWord;
 import proglog.named.Need;
 import proglog.named.v1.RuleEntry.Resource;
 import proglog.security.LogText;
@@ -29,18 +30,14 @@ record Denial(Need need, String name) {
                 object,
                 HostPort.of(caller.address()));
         return error().exception(
-                        "permission denied, and proglog acl check says why; to grant it: proglog acl add %s '%s' %s"
+                        "permission denied, and proglog acl check says why; to grant %s: proglog acl add %s '%s' %s"
                                 .formatted(
-                                        inShell(caller.subject().toString()),
-                                        object,
                                         lacksAny
-                                                ? "produce (or consume, or manage)"
-                                                : need.word()));
-    }
-
-    // A distinguished name may have spaces, backslashes and quotes.
-    private static String inShell(String name) {
-        return name.matches("[-\\w.@=,]+") ? name : "'" + name.replace("'", "'\\''") + "'";
+                                                ? "produce (consume or manage will also do)"
+                                                : "it",
+                                        ShellWord.of(caller.subject().toString()),
+                                        object,
+                                        lacksAny ? "produce" : need.word()));
     }
 
     // A fetch that claims to come from a follower fails as Kafka's does, for each topic.

@@ -101,7 +101,8 @@ final class AclsApiTest {
         assertThatThrownBy(() -> caller().requireToSee("unseen"))
                 .isInstanceOf(TopicAuthorizationException.class)
                 .hasMessageEndingWith(
-                        "proglog acl add eve 'logs/unseen' produce (or consume, or manage)");
+                        "to grant produce (consume or manage will also do): proglog acl add eve"
+                                + " 'logs/unseen' produce");
     }
 
     @Test

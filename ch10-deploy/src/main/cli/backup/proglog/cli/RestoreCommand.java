@@ -28,7 +28,8 @@ import proglog.grpc.Terminal;
         footer = {
             "  proglog restore --from monday.backup --config-file a.yaml",
             "  zstd -dc monday.backup.zst | proglog restore --from - --config-file a.yaml",
-            "  proglog up --restore monday.backup.gz    # into a local cluster"
+            "Into a local cluster:",
+            "  proglog up --restore monday.backup.gz"
         })
 public final class RestoreCommand extends SettingsCommand {
 

@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import proglog.ShellWord;
 import proglog.agent.Setting;
 import proglog.security.TlsFiles;
 
@@ -22,10 +23,7 @@ record KafkaClientFiles(ClusterDirectory directory, ClusterPlan plan) {
 
     /// The command that lists the brokers and topics, for a shell.
     String kcatLine() {
-        String file = kcat().toString();
-        return "kcat -F %s -L"
-                .formatted(
-                        file.matches("[-\\w./]+") ? file : "'" + file.replace("'", "'\\''") + "'");
+        return "kcat -F %s -L".formatted(ShellWord.of(kcat().toString()));
     }
 
     /// The property `bootstrap.servers`, as a line.

@@ -31,7 +31,7 @@ import proglog.grpc.WaitNotice;
             "2:wrong usage"
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  ./proglog status", "  watch -n 1 ./proglog status"})
+        footer = "  ./proglog status")
 final class StatusCommand extends LocalCommand {
 
     private static final String NOTHING = "-";

@@ -19,7 +19,8 @@ import proglog.StandardOutput;
         description = "Prints a script that completes commands and options in bash and zsh.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  source <(./proglog completion)",
+            "  eval \"$(./proglog completion)\"",
+            "  mkdir -p ~/.local/share/bash-completion/completions",
             "  ./proglog completion > ~/.local/share/bash-completion/completions/proglog"
         })
 final class CompletionCommand implements Callable<Integer> {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import proglog.ShellWord;
 import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
 import proglog.agent.Setting;
@@ -92,6 +93,10 @@ final class InitCommand extends SettingsCommand {
                             .formatted(node.node().self().name(), host, certificates));
         }
         Path usual = Path.of(Setting.CONFIG_FILE.fallback()).toAbsolutePath().normalize();
-        print("next: ./proglog serve" + (file.equals(usual) ? "" : " --config-file " + file));
+        print(
+                "next: ./proglog serve"
+                        + (file.equals(usual)
+                                ? ""
+                                : " --config-file " + ShellWord.of(file.toString())));
     }
 }

@@ -9,6 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import proglog.ShellWord;
 
 /// Base class of the commands for users. It decides whether they act on a cluster or on a file.
 abstract class UsersCommand extends LocalCommand {
@@ -78,7 +79,10 @@ abstract class UsersCommand extends LocalCommand {
                         " %s %s"
                                 .formatted(
                                         option,
-                                        parsed.matchedOption(option).stringValues().getLast()))
+                                        ShellWord.of(
+                                                parsed.matchedOption(option)
+                                                        .stringValues()
+                                                        .getLast())))
                 .collect(Collectors.joining());
     }
 }

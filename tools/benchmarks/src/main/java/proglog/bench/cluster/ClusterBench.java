@@ -31,8 +31,9 @@ import proglog.bench.Measurement;
             "  proglog bench cluster --quick",
             "  proglog bench cluster --only failover,failover-tuned",
             "  proglog bench cluster --only batches --jfr recordings",
-            "  proglog bench cluster --only timeline --jfr .    (draws timeline.svg)",
-            "  PROGLOG_ENGINE=course proglog bench cluster --only batches,latency"
+            "  PROGLOG_ENGINE=course proglog bench cluster --only batches,latency",
+            "This draws timeline.svg:",
+            "  proglog bench cluster --only timeline --jfr ."
         })
 public final class ClusterBench extends Bench {
 
