@@ -27,13 +27,15 @@ final class Machines implements AutoCloseable {
                     + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote \"$@\"\n";
 
     private final Path folder;
+    private final Shell shell;
     private final String prefix = "proglog-%s-".formatted(ProcessHandle.current().pid());
     private final List<String> namespaces = new ArrayList<>();
-    private final Map<String, BashSession> shells = new LinkedHashMap<>();
+    private final Map<String, ShellSession> shells = new LinkedHashMap<>();
 
     /// None yet; their files will be in `folder`.
-    Machines(Path folder) {
+    Machines(Path folder, Shell shell) {
         this.folder = folder;
+        this.shell = shell;
     }
 
     /// Whether this process may make them.
@@ -70,8 +72,8 @@ final class Machines implements AutoCloseable {
                         folder.resolve("bin") + ":" + System.getenv("PATH"));
         shells.put(
                 name,
-                BashSession.start(
-                        List.of("nsenter", "--net=/run/netns/" + own), home, environment));
+                ShellSession.start(
+                        List.of("nsenter", "--net=/run/netns/" + own), shell, home, environment));
         return home;
     }
 
@@ -103,13 +105,13 @@ final class Machines implements AutoCloseable {
     }
 
     /// The shell of each machine, by its name.
-    Map<String, BashSession> shells() {
+    Map<String, ShellSession> shells() {
         return shells;
     }
 
     @Override
     public void close() throws IOException, InterruptedException {
-        shells.values().parallelStream().forEach(BashSession::close);
+        shells.values().parallelStream().forEach(ShellSession::close);
         for (String namespace : namespaces) {
             ip("netns delete " + namespace);
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -23,8 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The ```console blocks of the lessons, the tasks and the examples print what their pages say.
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the READMEs' commands are for bash")
+/// The ```console blocks of the lessons, the tasks and the examples print what their pages say, in
+/// each of the [chosen shells][Shell#chosen].
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the READMEs' commands are for bash and zsh")
 @Tag("cluster")
 @Tag("longest")
 @Tag("slow")
@@ -76,24 +78,32 @@ final class PageCommandsTest {
         Repository repository = Repository.enclosing();
         List<MarkdownFile> pages =
                 repository.readmes().stream()
-                        .filter(page -> !repository.name(page.path()).equals("README.md"))
                         .filter(page -> Step.of(page).stream().anyMatch(isRun))
                         .toList();
-        Iterator<Integer> ports = FreePorts.firstsOfRows(pages.size()).iterator();
-        return pages.stream()
-                .map(page -> {
-                    int port = ports.next();
-                    String name = repository.name(page.path());
-                    Path folder = scratch.resolve(name.replace('/', '_'));
-                    return DynamicTest.dynamicTest(
-                            name,
-                            page.path().toUri(),
-                            () -> run(page, isRun, repository, folder, port));
-                });
+        List<Shell> shells = Shell.chosen();
+        Iterator<Integer> ports = FreePorts.firstsOfRows(pages.size() * shells.size()).iterator();
+        List<DynamicTest> tests = new ArrayList<>();
+        for (Shell shell : shells) {
+            for (MarkdownFile page : pages) {
+                String name = repository.name(page.path());
+                if (name.equals("README.md") && shell == Shell.BASH) {
+                    continue; // ReadmeCommandsTest runs it for each pull request
+                }
+                int port = ports.next();
+                Path folder = scratch.resolve(shell + "_" + name.replace('/', '_'));
+                tests.add(
+                        DynamicTest.dynamicTest(
+                                name + " in " + shell,
+                                page.path().toUri(),
+                                () -> run(page, shell, isRun, repository, folder, port)));
+            }
+        }
+        return tests.stream();
     }
 
     private static void run(
             MarkdownFile page,
+            Shell shell,
             Predicate<Step> isRun,
             Repository repository,
             Path folder,
@@ -114,7 +124,7 @@ final class PageCommandsTest {
                         PageFolder.copy(shared.resolve(copied), folder.resolve(copied));
                     }
                 };
-        String difference = PageRun.difference(page, isRun, solve, folder, firstPort);
+        String difference = PageRun.difference(page, shell, isRun, solve, folder, firstPort);
         if (!difference.isEmpty()) {
             fail(difference);
         }

@@ -18,19 +18,20 @@ final class PageRun {
     /// @return the first difference, or an empty text
     static String difference(
             MarkdownFile page,
+            Shell shell,
             Predicate<Step> isRun,
             Preparation before,
             Path folder,
             int firstPort)
             throws IOException, InterruptedException {
         Map<String, Integer> ports = PageFolder.ports(firstPort);
-        try (BashSession bash =
-                BashSession.start(folder, PageFolder.environment(folder, firstPort))) {
+        try (ShellSession session =
+                ShellSession.start(shell, folder, PageFolder.environment(folder, firstPort))) {
             for (Step said : Step.of(page).stream().filter(isRun).toList()) {
                 before.prepare(said);
                 Step step = said.onPorts(ports);
                 long begin = System.nanoTime();
-                String difference = step.difference(page, bash.run(step));
+                String difference = step.difference(page, session.run(step));
                 System.out.printf(
                         Locale.ROOT,
                         "%6d ms  %s: %s%n",
@@ -38,7 +39,7 @@ final class PageRun {
                         folder.getFileName(),
                         said.command().lines().findFirst().orElse(""));
                 if (!difference.isEmpty()) {
-                    return difference;
+                    return "in %s, %s".formatted(shell, difference);
                 }
             }
         } finally {
@@ -48,9 +49,9 @@ final class PageRun {
     }
 
     /// The same for all steps of a page that needs no preparation.
-    static String difference(MarkdownFile page, Path folder)
+    static String difference(MarkdownFile page, Shell shell, Path folder)
             throws IOException, InterruptedException {
-        return difference(page, _ -> true, _ -> {}, folder, FreePorts.firstOfARow());
+        return difference(page, shell, _ -> true, _ -> {}, folder, FreePorts.firstOfARow());
     }
 
     /// Makes what a step needs, and its page does not show.

@@ -10,21 +10,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The ```console blocks of the project's README print what it says. [PageCommandsTest] runs those
 /// of the other pages.
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the READMEs' commands are for bash")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the READMEs' commands are for bash and zsh")
 @Tag("cluster")
 final class ReadmeCommandsTest {
 
-    @Test
-    void printsWhatTheReadmeSays(@TempDir Path scratch) throws IOException, InterruptedException {
+    @ParameterizedTest
+    @MethodSource("proglog.checks.Shell#chosen")
+    void printsWhatTheReadmeSays(Shell shell, @TempDir Path scratch)
+            throws IOException, InterruptedException {
         Path root = Repository.enclosing().root();
         MarkdownFile readme = MarkdownFile.read(root.resolve("README.md"));
         PageFolder.mirror(root, scratch);
 
         assertThat(Step.of(readme)).isNotEmpty();
-        assertThat(PageRun.difference(readme, scratch)).isEmpty();
+        assertThat(PageRun.difference(readme, shell, scratch)).isEmpty();
     }
 
     @Test
@@ -32,10 +36,10 @@ final class ReadmeCommandsTest {
         Path page = scratch.resolve("README.md");
         Files.writeString(page, "```console\n$ echo one; echo two\none\nthree\n```\n");
 
-        assertThat(PageRun.difference(MarkdownFile.read(page), scratch))
+        assertThat(PageRun.difference(MarkdownFile.read(page), Shell.BASH, scratch))
                 .isEqualTo(
                         """
-                        README.md:2: $ echo one; echo two
+                        in bash, README.md:2: $ echo one; echo two
                         expected 'three', but found 'two'
                         expected:
                           one
@@ -46,8 +50,10 @@ final class ReadmeCommandsTest {
                         """);
     }
 
-    @Test
-    void keepsOneSessionForAPage(@TempDir Path scratch) throws IOException, InterruptedException {
+    @ParameterizedTest
+    @MethodSource("proglog.checks.Shell#chosen")
+    void keepsOneSessionForAPage(Shell shell, @TempDir Path scratch)
+            throws IOException, InterruptedException {
         Path page = scratch.resolve("README.md");
         Files.writeString(
                 page,
@@ -67,6 +73,6 @@ final class ReadmeCommandsTest {
                 ```
                 """);
 
-        assertThat(PageRun.difference(MarkdownFile.read(page), scratch)).isEmpty();
+        assertThat(PageRun.difference(MarkdownFile.read(page), shell, scratch)).isEmpty();
     }
 }

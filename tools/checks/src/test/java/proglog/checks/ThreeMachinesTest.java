@@ -10,10 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The commands of `docs/three-machines.md` print what the page says, each on the machine that is
 /// named above its block.
@@ -35,15 +36,16 @@ final class ThreeMachinesTest {
 
     @TempDir private Path scratch;
 
-    @Test
-    void printsWhatThePageSays() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @MethodSource("proglog.checks.Shell#chosen")
+    void printsWhatThePageSays(Shell shell) throws IOException, InterruptedException {
         assumeTrue(
                 "true".equals(System.getenv("REQUIRE_NETNS")) || Machines.arePossible(scratch),
                 "network namespaces need root and the program ip");
         MarkdownFile page = MarkdownFile.read(root.resolve("docs/three-machines.md"));
         Path archive = archive();
 
-        try (Machines machines = new Machines(scratch)) {
+        try (Machines machines = new Machines(scratch, shell)) {
             for (Map.Entry<String, String> machine : ADDRESSES.entrySet()) {
                 Path home = machines.add(machine.getKey(), machine.getValue());
                 Files.createLink(home.resolve(archive.getFileName()), archive);
@@ -76,14 +78,14 @@ final class ThreeMachinesTest {
 
     private static void run(MarkdownFile page, CodeBlock block, Machines machines)
             throws IOException, InterruptedException {
-        List<BashSession> shells =
+        List<ShellSession> shells =
                 machines.shells().entrySet().stream()
                         .filter(shell ->
                                 List.of("Everywhere:", shell.getKey()).contains(block.above()))
                         .map(Map.Entry::getValue)
                         .toList();
         assertThat(shells).as("the machine of line %s", block.line()).isNotEmpty();
-        for (BashSession shell : shells) {
+        for (ShellSession shell : shells) {
             for (Step step : Step.of(block)) {
                 assertThat(step.difference(page, shell.run(step))).isEmpty();
             }

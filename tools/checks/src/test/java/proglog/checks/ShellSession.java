@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/// One bash that runs the commands of a page, one after the other; closing it ends what they
+/// One shell that runs the commands of a page, one after the other; closing it ends what they
 /// started.
 ///
-/// For one thread only; a second, of its own, reads what bash and its children print.
-final class BashSession implements AutoCloseable {
+/// For one thread only; a second, of its own, reads what the shell and its children print.
+final class ShellSession implements AutoCloseable {
 
     private static final Duration LONGEST_COMMAND = Duration.ofMinutes(5);
     private static final Duration LATE_OUTPUT = Duration.ofSeconds(20);
@@ -28,33 +28,36 @@ final class BashSession implements AutoCloseable {
     private static final Predicate<String> ABOUT_JOBS =
             line -> line.matches("bash: line \\d+: +\\d+ (Killed|Terminated|Hangup)\\b.*");
 
-    private final Process bash;
+    private final Process shell;
     private final Writer commands;
     private final StringBuilder printed = new StringBuilder(); // guarded by itself
     private final Thread reader;
     private boolean hasJobs; // written by run
 
-    private BashSession(Process bash) {
-        this.bash = bash;
-        this.commands = bash.outputWriter(StandardCharsets.UTF_8);
-        this.reader = Thread.ofVirtual().name("bash-output").unstarted(this::read);
+    private ShellSession(Process shell) {
+        this.shell = shell;
+        this.commands = shell.outputWriter(StandardCharsets.UTF_8);
+        this.reader = Thread.ofVirtual().name("shell-output").unstarted(this::read);
     }
 
-    static BashSession start(Path folder, Map<String, String> environment) throws IOException {
-        return start(List.of(), folder, environment);
+    static ShellSession start(Shell shell, Path folder, Map<String, String> environment)
+            throws IOException {
+        return start(List.of(), shell, folder, environment);
     }
 
-    /// @param prefix a command that becomes the bash, such as `nsenter`
-    static BashSession start(List<String> prefix, Path folder, Map<String, String> environment)
+    /// @param prefix a command that becomes the shell, such as `nsenter`
+    static ShellSession start(
+            List<String> prefix, Shell shell, Path folder, Map<String, String> environment)
             throws IOException {
         List<String> command = new ArrayList<>(prefix);
-        command.addAll(List.of("bash", "--noprofile", "--norc"));
+        command.addAll(shell.command());
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().putAll(environment);
-        builder.environment().putAll(Map.of("TERM", "dumb", "LC_ALL", "C.UTF-8"));
+        builder.environment()
+                .putAll(Map.of("TERM", "dumb", "LC_ALL", "C.UTF-8", "PS1", "", "PS2", ""));
         builder.environment().put("PROGLOG_QUIET", "1"); // a slow machine prints the same
-        BashSession session = new BashSession(builder.start());
+        ShellSession session = new ShellSession(builder.start());
         session.reader.start();
         return session;
     }
@@ -103,7 +106,8 @@ final class BashSession implements AutoCloseable {
     }
 
     private void read() {
-        try (Reader output = new InputStreamReader(bash.getInputStream(), StandardCharsets.UTF_8)) {
+        try (Reader output =
+                new InputStreamReader(shell.getInputStream(), StandardCharsets.UTF_8)) {
             char[] chunk = new char[8192];
             for (int n = output.read(chunk); n >= 0; n = output.read(chunk)) {
                 synchronized (printed) {
@@ -118,9 +122,9 @@ final class BashSession implements AutoCloseable {
 
     @Override
     public void close() {
-        List<ProcessHandle> started = bash.descendants().toList();
+        List<ProcessHandle> started = shell.descendants().toList();
         started.forEach(ProcessHandle::destroy);
-        bash.destroyForcibly();
+        shell.toHandle().destroyForcibly(); // unlike the process, its handle closes no stream
         for (ProcessHandle process : started) {
             process.onExit().orTimeout(10, TimeUnit.SECONDS).exceptionally(_ -> process).join();
             process.destroyForcibly();
