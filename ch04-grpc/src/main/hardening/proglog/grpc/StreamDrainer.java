@@ -7,11 +7,13 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.StampedLock;
 import proglog.LogUnavailableException;
 
 /// Ends the open streams when the server stops: by themselves they would stay open.
@@ -21,12 +23,13 @@ import proglog.LogUnavailableException;
 final class StreamDrainer implements ServerInterceptor {
 
     private final Set<DrainableStream<?, ?>> streams = ConcurrentHashMap.newKeySet();
+    private final StampedLock transport = new StampedLock(); // see ThreadSafeCall
     private volatile boolean isDraining; // set once, by drain
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        ThreadSafeCall<Q, A> safe = new ThreadSafeCall<>(call);
+        ThreadSafeCall<Q, A> safe = new ThreadSafeCall<>(call, transport);
         if (call.getMethodDescriptor().getType().serverSendsOneMessage()) {
             return next.startCall(safe, headers);
         }
@@ -48,6 +51,21 @@ final class StreamDrainer implements ServerInterceptor {
         // A thread for each: a service that hangs must not hold up the other streams.
         streams.forEach(
                 stream -> Thread.ofVirtual().name("drain").start(() -> stream.drain(stopping())));
+    }
+
+    /// Waits for the writes under way, for `timeout` at most, and drops all later ones. The server
+    /// does this before it stops its event loops, which would reject a write: gRPC tells a call on
+    /// another thread that its connection is gone, and so possibly after the loops have stopped.
+    void endWrites(Duration timeout) {
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            var _ = transport.tryWriteLock(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            isInterrupted = true;
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static StatusRuntimeException stopping() {
@@ -85,20 +103,16 @@ final class StreamDrainer implements ServerInterceptor {
 
         /// Ends the call with `status`, once the service has answered the requests it has.
         void drain(StatusRuntimeException status) {
-            try {
-                if (clientSendsOneMessage()) {
+            if (clientSendsOneMessage()) {
+                call.replaceOk(status);
+                call.close(Status.OK, new Metadata());
+                cancel();
+            } else {
+                halfClose(() -> {
+                    // Here, not before: if the client has finished first, the call ends as OK.
                     call.replaceOk(status);
-                    call.close(Status.OK, new Metadata());
-                    cancel();
-                } else {
-                    halfClose(() -> {
-                        // Here, not before: if the client has finished first, the call ends as OK.
-                        call.replaceOk(status);
-                        service.onHalfClose();
-                    });
-                }
-            } catch (RejectedExecutionException _) {
-                // The connection is gone, and with the last one gRPC's threads.
+                    service.onHalfClose();
+                });
             }
         }
 

@@ -9,23 +9,27 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.StampedLock;
 import proglog.RequestMemory;
 
 /// A call that several threads may answer and close. The first close counts; whatever follows it is
-/// dropped.
+/// dropped, and so is whatever follows the end of the server.
 final class ThreadSafeCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     // The call's own context: the thread that closes the call may belong to no call, or to another.
     private final Context context = Context.current();
     private final Optional<CallMemory.Reservation> memory = CallMemory.ofCall();
+    private final StampedLock transport;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile int readyBytes = 32 * 1024; // gRPC's default
     private int lastBytes; // of a response; guarded by lock
     private boolean isClosed; // guarded by lock
     private Optional<StatusRuntimeException> insteadOfOk = Optional.empty(); // guarded by lock
 
-    ThreadSafeCall(ServerCall<Q, A> call) {
+    /// @param transport is read-locked for each write, and write-locked once the server has stopped
+    ThreadSafeCall(ServerCall<Q, A> call, StampedLock transport) {
         super(call);
+        this.transport = transport;
     }
 
     @Override
@@ -102,6 +106,10 @@ final class ThreadSafeCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     }
 
     private void whileOpen(Runnable action) {
+        long stamp = transport.tryReadLock();
+        if (stamp == 0) {
+            return;
+        }
         lock.lock();
         try {
             // Cancelled: the client or the connection is gone, and the service has not noticed yet.
@@ -110,6 +118,7 @@ final class ThreadSafeCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             }
         } finally {
             lock.unlock();
+            transport.unlockRead(stamp);
         }
     }
 }

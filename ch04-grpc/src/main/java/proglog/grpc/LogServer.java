@@ -271,6 +271,7 @@ public final class LogServer implements AutoCloseable {
             server.shutdown();
             drainer.drain();
             awaitCalls();
+            drainer.endWrites(drainTime);
             stopLoops();
             logger.info("stopped");
         }

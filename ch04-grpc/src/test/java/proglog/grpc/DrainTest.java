@@ -4,18 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Bytes;
+import proglog.Deadline;
 import proglog.InMemoryLog;
 import proglog.LogCursor;
 import proglog.LogUnavailableException;
+import proglog.v1.LogGrpc;
 import proglog.v1.ProduceRequest;
 import proglog.v1.ProduceResponse;
 
@@ -54,6 +61,66 @@ final class DrainTest {
             }
         }
         Background.until(() -> log.cursors() == 0);
+    }
+
+    @Test
+    void stopsItsThreadsOnlyAfterAWriteThatHasBegun() throws InterruptedException {
+        CountDownLatch writing = new CountDownLatch(1);
+        CountDownLatch stopped = new CountDownLatch(1);
+        CompletableFuture<Boolean> written = new CompletableFuture<>();
+        Metadata trailers =
+                serializedAfter(() -> {
+                    writing.countDown();
+                    // It times out, unless the server stops without waiting for this write.
+                    var _ =
+                            Deadline.after(Duration.ofMillis(300))
+                                    .poll(Duration.ofMillis(5), () -> stopped.getCount() == 0);
+                });
+        var service =
+                new LogGrpc.LogImplBase() {
+                    @Override
+                    public void produce(
+                            ProduceRequest request, StreamObserver<ProduceResponse> responses) {
+                        var _ =
+                                written.completeAsync(
+                                        () -> {
+                                            responses.onError(
+                                                    Status.UNAVAILABLE.asException(trailers));
+                                            return true;
+                                        },
+                                        Thread::startVirtualThread);
+                    }
+                };
+        LogServer stopping = loopback.start(LogServer.builder().serve(service));
+        ManagedChannel leaving = loopback.channel(stopping);
+        var _ = LogGrpc.newFutureStub(leaving).produce(ProduceRequest.getDefaultInstance());
+        writing.await();
+
+        leaving.shutdownNow();
+        stopping.close();
+        stopped.countDown();
+
+        assertThat(written).succeedsWithin(Duration.ofSeconds(30));
+    }
+
+    // gRPC serializes such a value while it writes the trailers.
+    private static Metadata serializedAfter(Runnable step) {
+        var marshaller =
+                new Metadata.BinaryStreamMarshaller<String>() {
+                    @Override
+                    public InputStream toStream(String value) {
+                        step.run();
+                        return InputStream.nullInputStream();
+                    }
+
+                    @Override
+                    public String parseStream(InputStream stream) {
+                        return "";
+                    }
+                };
+        Metadata trailers = new Metadata();
+        trailers.put(Metadata.Key.of("late-bin", marshaller), "");
+        return trailers;
     }
 
     @Test

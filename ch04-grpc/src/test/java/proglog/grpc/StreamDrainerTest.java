@@ -6,6 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,23 @@ final class StreamDrainerTest {
         stream.onComplete();
 
         assertThat(events).containsExactly("cancelled");
+    }
+
+    @Test
+    void dropsAResponseAfterTheServerHasStopped() {
+        RecordedCall call = new RecordedCall();
+
+        drainer.endWrites(Duration.ZERO);
+        var _ =
+                drainer.interceptCall(
+                        call,
+                        new Metadata(),
+                        (late, _) -> {
+                            late.close(Status.OK, new Metadata());
+                            return new Ends(events);
+                        });
+
+        assertThat(call.ends).isEmpty();
     }
 
     private static final class Ends extends ServerCall.Listener<ConsumeRequest> {
