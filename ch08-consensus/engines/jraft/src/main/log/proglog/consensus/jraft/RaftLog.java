@@ -50,7 +50,8 @@ final class RaftLog implements CommandLog, AutoCloseable {
             Function<Bytes, Measure> measure,
             Retention retention,
             RetentionClock clock,
-            LogEnd end) {
+            LogEnd end)
+            throws IOException {
         this.files = files;
         this.staged = new StagedLog(files, this);
         this.retention = retention;

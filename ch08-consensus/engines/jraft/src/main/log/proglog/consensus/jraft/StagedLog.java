@@ -3,10 +3,10 @@ package proglog.consensus.jraft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
@@ -21,6 +21,9 @@ import proglog.storage.SegmentedLog;
 /// Thread-safe.
 final class StagedLog {
 
+    /// The name of the directory of a node's snapshots, beside its log.
+    static final String SNAPSHOTS = "snapshots";
+
     private static final Logger logger = LoggerFactory.getLogger(StagedLog.class);
 
     /// @param index the index of its last entry
@@ -30,12 +33,19 @@ final class StagedLog {
 
     private final LogFiles files;
     private final RaftLog log;
+    private final List<Path>
+            inherited; // the names of the snapshots that are older than this object
     private final ReentrantLock staging = new ReentrantLock();
     private volatile Optional<Ready> ready = Optional.empty(); // written under staging
 
-    StagedLog(LogFiles files, RaftLog log) {
+    StagedLog(LogFiles files, RaftLog log) throws IOException {
         this.files = files;
         this.log = log;
+        Path snapshots = files.directory().resolve(SNAPSHOTS);
+        try (Stream<Path> found =
+                Files.isDirectory(snapshots) ? Files.list(snapshots) : Stream.empty()) {
+            this.inherited = found.map(Path::getFileName).toList();
+        }
     }
 
     /// Builds and syncs a log from the files `names` in `source`, up to the entry at `index`.
@@ -55,7 +65,10 @@ final class StagedLog {
                 SnapshotStore.cutLast(source, names, index);
                 for (String name : names) {
                     Files.createLink(target.resolve(name), source.resolve(name));
-                    sync(target.resolve(name));
+                    DurableFiles.sync(target.resolve(name));
+                    if (isInherited(source)) {
+                        DurableFiles.repairLostWrites(target.resolve(name), 0);
+                    }
                 }
                 DurableFiles.syncDirectory(target);
                 ready = Optional.of(new Ready(index, term, check(index, term, nextOffset)));
@@ -68,14 +81,10 @@ final class StagedLog {
         }
     }
 
-    // A sync does not prove that the writes of an earlier process are durable.
-    private static void sync(Path file) throws IOException {
-        DurableFiles.sync(file);
-        Instant written = Files.getLastModifiedTime(file).toInstant();
-        Optional<Instant> begin = ProcessHandle.current().info().startInstant();
-        if (begin.isEmpty() || written.isBefore(begin.get())) {
-            DurableFiles.repairLostWrites(file, 0);
-        }
+    /// Whether `snapshot` was there when the log was opened. A sync does not prove that the writes
+    /// of an earlier process are durable.
+    boolean isInherited(Path snapshot) {
+        return inherited.stream().anyMatch(snapshot::endsWith);
     }
 
     // Returns the number of records before the first entry.

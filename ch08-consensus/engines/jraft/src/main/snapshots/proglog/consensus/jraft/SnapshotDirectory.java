@@ -15,7 +15,7 @@ record SnapshotDirectory(Path path) {
 
     /// That of a node that keeps everything in `directory`.
     static SnapshotDirectory of(Path directory) {
-        return new SnapshotDirectory(directory.resolve("snapshots"));
+        return new SnapshotDirectory(directory.resolve(StagedLog.SNAPSHOTS));
     }
 
     /// The place of the snapshot up to the entry at `index`.

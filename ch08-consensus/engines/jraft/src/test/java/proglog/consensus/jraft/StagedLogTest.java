@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -44,6 +47,22 @@ final class StagedLogTest {
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageContaining("entry 30: expected term 3 and 29 records");
         assertThat(staged).doesNotExist();
+    }
+
+    @Test
+    void knowsTheSnapshotsOfAnEarlierProcessWhateverTheClockSays(@TempDir Path node)
+            throws IOException {
+        Path earlier = SavedSnapshot.take(node, 30).directory();
+        Files.setLastModifiedTime(
+                earlier.resolve(SavedSnapshot.store(1)),
+                FileTime.from(Instant.now().plusSeconds(600)));
+
+        try (RaftLog reopened = Logs.open(node)) {
+            Path later = Files.createDirectory(earlier.resolveSibling("snapshot_40"));
+
+            assertThat(reopened.staged().isInherited(earlier)).isTrue();
+            assertThat(reopened.staged().isInherited(later)).isFalse();
+        }
     }
 
     @Test
