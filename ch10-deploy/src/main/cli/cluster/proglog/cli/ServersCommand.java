@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import proglog.StandardOutput;
+import proglog.grpc.Reasons;
 import proglog.logs.v1.ListLogsRequest;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogsGrpc;
@@ -85,8 +86,13 @@ final class ServersCommand extends ClientCommand {
                             .describeHold(DescribeHoldRequest.getDefaultInstance());
             HoldText.of(hold)
                     .ifPresent(text -> err().println(text + "; see ./proglog topic expiry --help"));
-        } catch (StatusRuntimeException _) {
-            // The server is of an earlier version, or has no majority.
+        } catch (StatusRuntimeException failure) {
+            // A server of format 7, or one without topics, has no holds.
+            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                note(
+                        "cannot tell whether deletion by age is on hold: %s; see ./proglog topic expiry"
+                                .formatted(Reasons.of(failure.getStatus())));
+            }
         }
     }
 

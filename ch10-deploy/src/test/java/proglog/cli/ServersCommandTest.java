@@ -1,0 +1,38 @@
+package proglog.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.Status;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import proglog.named.v1.ExpiryGrpc;
+
+/// `servers`, against a node that cannot describe a hold.
+final class ServersCommandTest {
+
+    @TempDir private Path folder;
+
+    @Test
+    void saysNothingOfHoldsIfTheServerHasNone() throws IOException {
+        try (FakeNode node = new FakeNode(folder)) {
+            assertThat(node.rows(0, "servers")).noneMatch(row -> row.contains("hold"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DEADLINE_EXCEEDED", "PERMISSION_DENIED", "INTERNAL"})
+    void saysThatAHoldIsUnknown(Status.Code failure) throws IOException {
+        try (FakeNode node = new FakeNode(folder, new ExpiryGrpc.ExpiryImplBase() {})) {
+            node.failures.put("DescribeHold ", failure.toStatus());
+
+            assertThat(node.rows(0, "servers"))
+                    .endsWith(
+                            "proglog: cannot tell whether deletion by age is on hold: as scripted;"
+                                    + " see ./proglog topic expiry");
+        }
+    }
+}
