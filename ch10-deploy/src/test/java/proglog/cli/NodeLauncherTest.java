@@ -30,11 +30,12 @@ final class NodeLauncherTest {
         NodeLauncher launcher =
                 new NodeLauncher(Path.of("java"), Path.of("flags"), "classes", Optional.empty());
 
-        assertThat(ofJava(launcher.command(node)))
+        assertThat(ofJava(launcher.command(node, "t")))
                 .containsExactly(
                         "java",
                         "@flags",
                         "-Xmx512m",
+                        "-Dproglog.ticket=t",
                         "-cp",
                         "classes",
                         "proglog.cli.Main",
@@ -56,7 +57,7 @@ final class NodeLauncherTest {
         NodeLauncher launcher = NodeLauncher.of(context(environment));
 
         assertThat(launcher.cache()).contains(cache);
-        assertThat(launcher.command(new LocalNode(folder, 0, 9400)))
+        assertThat(launcher.command(new LocalNode(folder, 0, 9400), "t"))
                 .containsSequence("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off");
     }
 

@@ -3,6 +3,7 @@ package proglog.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,7 @@ final class ServerOptionsTest {
     private final Map<String, String> environment = new HashMap<>();
 
     @TempDir private Path folder;
+    private Closeable lock = () -> {};
 
     @Command
     private static final class Asking {
@@ -38,6 +41,11 @@ final class ServerOptionsTest {
     @BeforeEach
     void keepsToTheFolder() {
         environment.put("PROGLOG_CLUSTER_DIR", folder.toString());
+    }
+
+    @AfterEach
+    void unlock() throws IOException {
+        lock.close();
     }
 
     @Test
@@ -98,13 +106,14 @@ final class ServerOptionsTest {
                 .hasMessage("--as needs --certs: a plaintext client has no identity");
     }
 
-    // Writes this process's id to the first node's pid file.
+    // This process locks the first node's pid file.
     private void runningCluster() throws IOException {
         ClusterDirectory cluster = new ClusterDirectory(folder);
         cluster.write(new ClusterPlan(2, 9400));
         LocalNode first = cluster.nodes().getFirst();
         Files.createDirectories(first.folder());
-        new PidFile(first.pidFile()).write(ProcessHandle.current());
+        PidFile file = new PidFile(first.pidFile());
+        lock = file.lock(file.issueTicket());
     }
 
     private Target target(String... arguments) throws IOException {

@@ -124,7 +124,7 @@ class ServerOptions implements LogConnection.Options {
     // If one node is running there is a cluster, even if it has no leader now.
     private List<LocalNode> running() throws IOException {
         List<LocalNode> all = new ClusterDirectory(context.clusterDirectory()).nodes();
-        return RunningNode.findAll(all).isEmpty() ? List.of() : all;
+        return NodeSearch.anyRuns(all) ? all : List.of();
     }
 
     private String defaultTarget(List<LocalNode> local) {

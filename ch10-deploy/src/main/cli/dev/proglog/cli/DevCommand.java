@@ -325,9 +325,8 @@ final class DevCommand implements Callable<Integer> {
                 isUsual
                         && misleading.isEmpty()
                         && addresses.local(rpc).host().equals(LocalNode.HOST)
-                        && RunningNode.findAll(
-                                        new ClusterDirectory(context.clusterDirectory()).nodes())
-                                .isEmpty();
+                        && !NodeSearch.anyRuns(
+                                new ClusterDirectory(context.clusterDirectory()).nodes());
         PrintWriter out = spec.commandLine().getOut();
         listeners.forEach(listener -> out.println("Kafka     " + addresses.shown(listener)));
         out.println("console   http://" + addresses.local(rpc + ADMIN_OFFSET));

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all nodes are stopped",
-            "1:a node could not be stopped",
+            "1:a node could not be stopped, or another process uses the data to delete",
             "2:wrong usage"
         },
         footerHeading = "%nExamples:%n",
@@ -40,13 +40,14 @@ final class DownCommand extends LocalCommand {
             return ExitCode.OK;
         }
         try (ClusterLock _ = ClusterLock.acquire(directory(), err())) {
-            List<RunningNode> running = RunningNode.findAll(directory().nodes());
+            List<RunningNode> running = RunningNode.findAllToStop(directory().nodesWithFiles());
             LocalCluster.stop(running, err());
-            String what = deletes ? "; deleted " : "; data stays in ";
-            out().println(stopped(running.size()) + what + directory().path());
             if (deletes) {
                 directory().delete();
             }
+            int nodes = (int) running.stream().map(RunningNode::node).distinct().count();
+            String what = deletes ? "; deleted " : "; data stays in ";
+            out().println(stopped(nodes) + what + directory().path());
             return ExitCode.OK;
         }
     }

@@ -35,7 +35,7 @@ record LocalCluster(
         Optional<TakenPort> taken = TakenPort.findAll(nodes);
         List<LocalNode> all = directory.nodes(plan);
         if (taken.isPresent()) {
-            boolean isAlone = RunningNode.findAll(all).isEmpty();
+            boolean isAlone = !NodeSearch.anyRuns(all);
             throw new IOException(taken.get().message() + (isAlone ? "" : " after ./proglog down"));
         }
         for (LocalNode node : all) {
@@ -85,8 +85,11 @@ record LocalCluster(
 
     private Optional<String> await(List<RunningNode> started, ClusterProbe probe, String afterwards)
             throws IOException, InterruptedException {
+        // A node that was just started may not have its lock yet.
+        List<LocalNode> others = new ArrayList<>(directory.nodes(plan));
+        started.forEach(each -> others.remove(each.node()));
         // In a cluster of more than three, a node that does not run is no longer a voter.
-        int running = RunningNode.findAll(directory.nodes(plan)).size();
+        int running = started.size() + RunningNode.findAll(others).size();
         boolean canAgree = running * 2 > plan.nodes();
 
         Optional<String> leader = Optional.empty();

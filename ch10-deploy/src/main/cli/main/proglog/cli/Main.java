@@ -1,5 +1,7 @@
 package proglog.cli;
 
+import java.io.Closeable;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +67,12 @@ public final class Main {
         }
         IntSupplier command =
                 () -> commandLine(CommandContext.system(), List.of(arguments)).execute(arguments);
-        System.exit(isNode ? command.getAsInt() : WaitNotice.during(command));
+        try (Closeable _ = PidFile.lockOwn()) { // never closed: the lock ends with the process
+            System.exit(isNode ? command.getAsInt() : WaitNotice.during(command));
+        } catch (IOException failure) {
+            System.err.println("proglog: " + failure.getMessage());
+            System.exit(CommandLine.ExitCode.SOFTWARE);
+        }
     }
 
     /// Prints the version for `--version`.

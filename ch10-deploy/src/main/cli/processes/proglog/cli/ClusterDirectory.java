@@ -23,7 +23,7 @@ import proglog.storage.DurableFiles;
 /// certs/               of the CA, the nodes and the clients
 /// acl/                 the ACL, and the users file
 /// kcat.conf            for Kafka's clients, as client.properties
-/// node-0/              node.yaml, data/, log, pid while it runs
+/// node-0/              node.yaml, data/, log, and pid, which the node locks while it runs
 /// node-1/              ...
 /// ```
 record ClusterDirectory(Path path) {
@@ -86,8 +86,21 @@ record ClusterDirectory(Path path) {
         return plan().map(this::nodes).orElse(List.of());
     }
 
-    /// Deletes everything except the lock file, for which another command may be waiting.
+    /// The nodes that have a directory, even if the plan is lost or no longer has them. They have
+    /// no ports.
+    List<LocalNode> nodesWithFiles() {
+        return IntStream.range(0, ClusterPlan.MAX_NODES)
+                .mapToObj(index -> new LocalNode(path, index, 0))
+                .filter(node -> Files.isDirectory(node.folder()))
+                .toList();
+    }
+
+    /// Deletes everything except the lock file, for which another command may be waiting. Deletes
+    /// nothing if a process uses a node's files.
     void delete() throws IOException {
+        for (LocalNode node : nodesWithFiles()) {
+            NodeSearch.requireUnused(node);
+        }
         Files.walkFileTree(
                 path,
                 new SimpleFileVisitor<>() {

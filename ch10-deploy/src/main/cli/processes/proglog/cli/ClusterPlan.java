@@ -52,7 +52,7 @@ record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> 
                     Setting.TRACE_PRODUCE);
 
     static final int DEFAULT_NODES = 3;
-    private static final int MAX_NODES = 9;
+    static final int MAX_NODES = 9;
 
     /// Rejects invalid sizes and ports.
     ClusterPlan {

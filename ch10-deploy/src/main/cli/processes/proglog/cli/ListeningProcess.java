@@ -75,9 +75,8 @@ record ListeningProcess(long pid, String command) {
     }
 
     private static ListeningProcess of(ProcessHandle process) {
-        // ProcessHandle cuts a command line off at 4 KiB, which a class path may fill.
-        Path words = PROC.resolve(String.valueOf(process.pid())).resolve("cmdline");
-        String command = lines(words).collect(Collectors.joining(" ")).replace('\0', ' ').strip();
+        String command =
+                ProcessArguments.of(process).map(all -> String.join(" ", all.words())).orElse("");
         // For a Java program, the class and its arguments at the end say more than the flags before
         // them.
         String said =

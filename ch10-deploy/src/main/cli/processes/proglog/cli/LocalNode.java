@@ -42,7 +42,7 @@ record LocalNode(Path cluster, int index, int port) {
     }
 
     Path pidFile() {
-        return folder().resolve("pid");
+        return folder().resolve(PidFile.NAME);
     }
 
     /// The address of `port` on this machine.

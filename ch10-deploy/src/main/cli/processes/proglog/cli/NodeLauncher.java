@@ -40,7 +40,7 @@ record NodeLauncher(Path java, Path flags, String classPath, Optional<Path> cach
     }
 
     // A node's working directory is its own.
-    private static String absolute(String classPath) {
+    static String absolute(String classPath) {
         return Arrays.stream(classPath.split(File.pathSeparator))
                 .map(place -> Path.of(place).toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator));
@@ -48,8 +48,10 @@ record NodeLauncher(Path java, Path flags, String classPath, Optional<Path> cach
 
     /// Starts `node` and appends its output to its log file. The node keeps running when this
     /// process ends or its terminal is closed.
-    Process start(LocalNode node) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command(node));
+    ///
+    /// @param ticket lets the node lock its [PidFile]
+    Process start(LocalNode node, String ticket) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command(node, ticket));
         // Variables of the shell are for commands typed there. The node's settings come from its
         // file.
         builder.environment().keySet().removeIf(NodeLauncher::isSetting);
@@ -69,11 +71,12 @@ record NodeLauncher(Path java, Path flags, String classPath, Optional<Path> cach
         return Files.exists(nullDevice) ? nullDevice : Path.of("NUL");
     }
 
-    List<String> command(LocalNode node) {
+    List<String> command(LocalNode node, String ticket) {
         List<String> command = new ArrayList<>();
         command.add(java.toString());
         command.add("@" + flags);
         command.add("-Xmx512m");
+        command.add("-D%s=%s".formatted(PidFile.TICKET, ticket));
         cache.ifPresent(file -> {
             command.add("-XX:AOTCache=" + file);
             command.addAll(

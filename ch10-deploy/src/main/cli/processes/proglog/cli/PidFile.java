@@ -1,58 +1,72 @@
 package proglog.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
-import proglog.storage.DurableFiles;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// Stores a process id in a file, with the start time of the process.
+/// The file that a node of a local cluster keeps locked, and in which it writes its process id.
+/// Immutable.
 ///
-/// After a crash the file is stale, and the system may have given the id to another process, which
-/// the start time tells apart. Immutable.
+/// A JVM needs a moment before it can lock a file. So the command that starts a node first writes a
+/// random *ticket* to the file, and the node runs only if it finds its ticket there once it has the
+/// lock. A command that deletes the unlocked file thus cancels the start.
 record PidFile(Path path) {
 
-    // Linux derives start times from its boot time, which it knows to about a second.
-    private static final Duration START_TIME_TOLERANCE = Duration.ofSeconds(3);
+    static final String NAME = "pid";
 
-    void write(ProcessHandle process) throws IOException {
-        long startTime = startTime(process).map(Instant::toEpochMilli).orElse(0L);
-        DurableFiles.replace(path, "%s %s%n".formatted(process.pid(), startTime));
+    /// The system property that gives a node its ticket.
+    static final String TICKET = "proglog.ticket";
+
+    // A log's file `LOCK` has the longer form.
+    private static final Pattern PID = Pattern.compile("(?:process )?(\\d{1,18})(?: |$)");
+
+    /// Writes a new ticket, which cancels any earlier one, and returns it.
+    String issueTicket() throws IOException {
+        String ticket = "starting-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+        if (!new LockFile(path).offer(ticket)) {
+            throw new IOException("a node has just locked %s; try again".formatted(path));
+        }
+        return ticket;
     }
 
-    /// The stored process, if it is still running.
-    Optional<ProcessHandle> find() throws IOException {
-        String[] words;
+    /// Locks the file in the working directory, if this process was started with a ticket. Fails if
+    /// its start was cancelled.
+    static Closeable lockOwn() throws IOException {
+        String ticket = System.getProperty(TICKET);
+        return ticket == null ? () -> {} : new PidFile(Path.of(NAME)).lock(ticket);
+    }
+
+    Closeable lock(String ticket) throws IOException {
+        return new LockFile(path)
+                .take(ticket, String.valueOf(ProcessHandle.current().pid()))
+                .orElseThrow(() -> new IOException("a later command has cancelled this start"));
+    }
+
+    /// The process that has the id in the file now, which may be another program.
+    Optional<ProcessHandle> unverifiedProcess() throws IOException {
         try {
-            words = Files.readString(path).strip().split(" ");
+            return processIn(new String(Files.readAllBytes(path), UTF_8).strip());
         } catch (NoSuchFileException _) {
             return Optional.empty();
         }
-        if (words.length != 2 || !words[0].matches("\\d{1,18}") || !words[1].matches("\\d{1,18}")) {
-            return Optional.empty();
-        }
-        Instant startTime = Instant.ofEpochMilli(Long.parseLong(words[1]));
-        return ProcessHandle.of(Long.parseLong(words[0]))
-                .filter(process -> ProcessControl.of(process).isAlive())
-                .filter(process -> isSame(process, startTime));
     }
 
-    private static boolean isSame(ProcessHandle process, Instant startTime) {
-        return startTime(process)
-                .map(found ->
-                        Duration.between(found, startTime).abs().compareTo(START_TIME_TOLERANCE)
-                                < 0)
-                .orElse(startTime.equals(Instant.EPOCH)); // the system does not report start times
+    /// The process whose id is at the beginning of `text`.
+    static Optional<ProcessHandle> processIn(String text) {
+        Matcher pid = PID.matcher(text);
+        return pid.lookingAt() ? ProcessHandle.of(Long.parseLong(pid.group(1))) : Optional.empty();
     }
 
-    private static Optional<Instant> startTime(ProcessHandle process) {
-        return process.info().startInstant();
-    }
-
-    void delete() throws IOException {
-        Files.deleteIfExists(path);
+    /// Deletes the file unless a node has locked it. Returns whether the file is gone.
+    boolean delete() throws IOException {
+        return new LockFile(path).delete();
     }
 }

@@ -20,8 +20,7 @@ record RunningNode(LocalNode node, ProcessControl process) {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     static Optional<RunningNode> find(LocalNode node) throws IOException {
-        return new PidFile(node.pidFile())
-                .find()
+        return NodeSearch.processOf(node)
                 .map(process -> new RunningNode(node, ProcessControl.of(process)));
     }
 
@@ -34,11 +33,17 @@ record RunningNode(LocalNode node, ProcessControl process) {
         return running;
     }
 
+    /// All processes of `nodes`, for a caller that stops them: see [NodeSearch#allToStop].
+    static List<RunningNode> findAllToStop(List<LocalNode> nodes) throws IOException {
+        return NodeSearch.allToStop(nodes).entrySet().stream()
+                .map(found -> new RunningNode(found.getValue(), ProcessControl.of(found.getKey())))
+                .toList();
+    }
+
     /// Starts the node; does not wait until it is ready.
     static RunningNode start(LocalNode node, NodeLauncher launcher) throws IOException {
         Files.createDirectories(node.folder());
-        Process process = launcher.start(node);
-        new PidFile(node.pidFile()).write(process.toHandle());
+        Process process = launcher.start(node, new PidFile(node.pidFile()).issueTicket());
         return new RunningNode(node, ProcessControl.of(process.toHandle()));
     }
 
@@ -65,6 +70,6 @@ record RunningNode(LocalNode node, ProcessControl process) {
     /// Sends SIGKILL, and waits until the process has ended.
     void kill() throws IOException {
         process.kill();
-        new PidFile(node.pidFile()).delete();
+        var _ = new PidFile(node.pidFile()).delete();
     }
 }

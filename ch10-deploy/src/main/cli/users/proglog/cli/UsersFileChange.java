@@ -47,7 +47,7 @@ record UsersFileChange(UsersOnDisk stored, List<LocalNode> nodes, String name) {
     // The file is read each time: a later change by another command includes this one.
     private void awaitReload(LocalNode node, Deadline end) throws IOException {
         WaitNotice.waitFor(node.name() + " to read the users file");
-        while (RunningNode.find(node).isPresent()
+        while (NodeSearch.anyRuns(List.of(node))
                 && !checksumOn(node).equals(Optional.of(stored.read().checksum()))) {
             if (!end.pause(PERIOD)) {
                 throw new OutcomeUnknownException(
