@@ -1,15 +1,17 @@
 package proglog.named;
 
 import com.google.protobuf.UnsafeByteOperations;
-import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Stream;
 import proglog.LogUnavailableException;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.named.v1.ReadPinnedResponse;
@@ -87,8 +89,15 @@ final class PinnedSnapshot {
 
     /// Deletes `folder` and its files without a sync, since the next start deletes what is left.
     static void delete(Path folder) throws IOException {
-        for (File file : Objects.requireNonNullElse(folder.toFile().listFiles(), new File[0])) {
-            Files.deleteIfExists(file.toPath());
+        // Not File.listFiles, which hides the reason of a failure, such as a lack of descriptors.
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                Files.deleteIfExists(file);
+            }
+        } catch (NoSuchFileException | NotDirectoryException _) {
+            // It is deleted already, or is a stray file.
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
         }
         Files.deleteIfExists(folder);
     }
