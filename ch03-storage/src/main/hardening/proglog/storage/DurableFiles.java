@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -31,13 +32,19 @@ public final class DurableFiles {
     /// Syncs the names in `directory`. They change when a file in it is created, renamed or
     /// deleted.
     public static void syncDirectory(Path directory) throws IOException {
-        if (!LocalDisk.WINDOWS) { // Windows cannot open a directory, and syncs names by itself
+        try {
             Uninterrupted.run(() -> {
                 try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                     channel.force(true);
                 }
                 return directory;
             });
+        } catch (AccessDeniedException denied) {
+            // Only POSIX promises that a directory can be opened. Windows rejects it, and leaves
+            // the names to the journal of its file system.
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                throw denied;
+            }
         }
     }
 
@@ -61,12 +68,14 @@ public final class DurableFiles {
     }
 
     /// Renames `from` to `to`, in the same directory, in one step. An existing `to` is replaced.
+    /// Both must be closed: see [PortableFiles].
     public static void rename(Path from, Path to) throws IOException {
         rename(DISK, from, to);
     }
 
     static void rename(Disk disk, Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        PortableFiles.move(
+                from, to, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         FailedSyncException.orFail(() -> disk.syncDirectory(parent(to)));
     }
 
@@ -116,7 +125,7 @@ public final class DurableFiles {
             files = listed.toList();
         }
         for (Path file : files) {
-            Files.delete(file);
+            PortableFiles.delete(file);
         }
         Files.delete(directory);
         syncDirectory(parent(directory));
@@ -126,8 +135,8 @@ public final class DurableFiles {
     /// `from` on. No other thread or process may write to the file at the same time.
     ///
     /// A sync does not tell: if one has failed before, the next succeeds although data is missing.
-    /// Returns whether data was missing. Then a complete copy has replaced the file, and code that
-    /// has it open must open it again.
+    /// Returns whether data was missing. Then a complete copy has replaced the file, so the file
+    /// must not be open.
     public static boolean repairLostWrites(Path file, long from) throws IOException {
         return LostWrites.repair(file, from);
     }

@@ -18,10 +18,12 @@ final class MappedFile implements Closeable {
 
     private final Arena arena;
     private final MemorySegment bytes;
+    private final Runnable unmapped;
 
-    private MappedFile(Arena arena, MemorySegment bytes) {
+    private MappedFile(Path path, Arena arena, MemorySegment bytes) {
         this.arena = arena;
         this.bytes = bytes;
+        this.unmapped = OpenFiles.mapped(path);
     }
 
     /// Maps the first `size` bytes of the file at `path`.
@@ -40,6 +42,7 @@ final class MappedFile implements Closeable {
         Arena arena = Arena.ofShared();
         try {
             return new MappedFile(
+                    path,
                     arena,
                     Uninterrupted.run(() -> {
                         try (FileChannel channel = FileChannel.open(path, options)) {
@@ -61,7 +64,10 @@ final class MappedFile implements Closeable {
     }
 
     @Override
-    public void close() {
-        arena.close();
+    public synchronized void close() {
+        if (isOpen()) {
+            arena.close();
+            unmapped.run();
+        }
     }
 }

@@ -1,21 +1,27 @@
 package proglog.storage;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 
 /// A file that is opened for each operation and closed after it. Thread-safe.
 ///
 /// A log may have more sealed segments than a process may have open files. They are mostly read
-/// through a mapping.
+/// through a mapping. After [#close] no reader has the file open, so a rename can replace it.
 final class OnDemandFile implements DataFile {
 
     private final Disk disk;
     private final Path path;
-    private volatile boolean closed; // written by the thread that closes the file
+    private final ReentrantLock lock = new ReentrantLock();
+    private final List<DataFile> borrowed = new ArrayList<>(); // guarded by lock
+    private boolean closed; // guarded by lock
 
     OnDemandFile(Disk disk, Path path) {
         this.disk = disk;
@@ -27,12 +33,37 @@ final class OnDemandFile implements DataFile {
         void on(DataFile file) throws IOException;
     }
 
-    private void run(OpenOption option, Operation operation) throws IOException {
-        try (DataFile file = disk.open(path, option)) {
-            operation.on(file);
+    /// Opens the file until [#giveBack] or [#close].
+    DataFile borrow(OpenOption option) throws IOException {
+        lock.lock();
+        try {
+            if (closed) { // another file may have this name already
+                throw new ClosedChannelException();
+            }
+            DataFile file = disk.open(path, option);
+            borrowed.add(file);
+            return file;
+        } finally {
+            lock.unlock();
         }
-        if (closed) { // another file may have had this name already
-            throw new ClosedChannelException();
+    }
+
+    /// Closes a file from [#borrow].
+    void giveBack(DataFile file) throws IOException {
+        lock.lock();
+        try {
+            if (borrowed.remove(file)) {
+                file.close();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void run(OpenOption option, Operation operation) throws IOException {
+        DataFile file = borrow(option);
+        try (Closeable _ = () -> giveBack(file)) {
+            operation.on(file);
         }
     }
 
@@ -58,13 +89,22 @@ final class OnDemandFile implements DataFile {
 
     @Override
     public long size() throws IOException {
-        try (DataFile file = disk.open(path, StandardOpenOption.READ)) {
+        DataFile file = borrow(StandardOpenOption.READ);
+        try (Closeable _ = () -> giveBack(file)) {
             return file.size();
         }
     }
 
     @Override
-    public void close() {
-        closed = true;
+    public void close() throws IOException {
+        lock.lock();
+        try {
+            closed = true;
+            while (!borrowed.isEmpty()) {
+                borrowed.removeLast().close();
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 }

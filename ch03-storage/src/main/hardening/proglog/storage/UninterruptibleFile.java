@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
@@ -20,15 +21,23 @@ import java.util.concurrent.TimeUnit;
 /// stays open. With an executor that runs each operation on the calling thread it is as fast.
 final class UninterruptibleFile implements DataFile {
 
+    private final Path path;
     private final AsynchronousFileChannel channel;
+    private final Runnable closed;
 
-    private UninterruptibleFile(AsynchronousFileChannel channel) {
+    private UninterruptibleFile(Path path, AsynchronousFileChannel channel) {
+        this.path = path;
         this.channel = channel;
+        this.closed = OpenFiles.opened(path);
     }
 
     static UninterruptibleFile open(Path path, OpenOption... options) throws IOException {
+        Set<OpenOption> all = Set.of(options);
+        if (all.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
+            OpenFiles.requireUnmapped(path);
+        }
         return new UninterruptibleFile(
-                AsynchronousFileChannel.open(path, Set.of(options), new CallerRuns()));
+                path, AsynchronousFileChannel.open(path, all, new CallerRuns()));
     }
 
     @Override
@@ -61,6 +70,7 @@ final class UninterruptibleFile implements DataFile {
 
     @Override
     public void truncate(long size) throws IOException {
+        OpenFiles.requireUnmapped(path);
         channel.truncate(size);
     }
 
@@ -71,7 +81,11 @@ final class UninterruptibleFile implements DataFile {
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        try {
+            channel.close();
+        } finally {
+            closed.run();
+        }
     }
 
     private static int result(Future<Integer> operation) throws IOException {

@@ -97,7 +97,7 @@ final class WriteState {
         try {
             force(segment.store());
         } catch (IOException e) {
-            if (segments.all().contains(segment)) { // else it was closed because it was deleted
+            if (segments.keeps(segment)) { // else it was closed because it was deleted
                 failSync(e);
             }
         }

@@ -5,15 +5,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Task;
 
 /// Maps offsets to the file positions of a store's frames. [IndexEntries] holds the entries.
 ///
-/// While the index is open, its file has the maximum size and is memory-mapped. Closing the index
-/// truncates the file to its real size. Entries are read through the mapping but written through
+/// While the index is open, its file has the maximum size and is memory-mapped. Sealing or closing
+/// it truncates the file to its real size. Entries are read through the mapping but written through
 /// the file, so a full disk causes an `IOException`, and not a fault during a memory access. One
 /// thread at a time writes. Any number of threads read the published entries.
 final class Index implements AutoCloseable {
@@ -32,8 +31,7 @@ final class Index implements AutoCloseable {
     private final Disk disk;
     private final Path path;
     private volatile DataFile file; // written by the writer
-    private final MappedFile map;
-    private final IndexEntries entries; // those in the file, through the mapping
+    private final MappedEntries entries; // those in the file
     private final int limit; // entries that may be added, even if more fit the mapping
     private volatile IndexEntries tail; // not in the file yet; the writer replaces a full one
     private int written; // entries in the file or the tail; by the writer only
@@ -51,8 +49,7 @@ final class Index implements AutoCloseable {
         this.disk = disk;
         this.path = path;
         this.file = file;
-        this.map = map;
-        this.entries = new IndexEntries(0, map.bytes().asByteBuffer());
+        this.entries = new MappedEntries(path, map);
         this.limit = limit;
         this.written = published;
         this.published = published;
@@ -138,8 +135,9 @@ final class Index implements AutoCloseable {
                     "entry %s is outside [0, %s)".formatted(number, published));
         }
         IndexEntries unwritten = tail;
-        IndexEntries holder = number < unwritten.first() ? entries : unwritten;
-        return new Entry(holder.relativeOffset(number), holder.position(number));
+        return number < unwritten.first()
+                ? new Entry(entries.relativeOffset(number), entries.position(number))
+                : new Entry(unwritten.relativeOffset(number), unwritten.position(number));
     }
 
     /// The last entry; empty when there is none.
@@ -166,14 +164,14 @@ final class Index implements AutoCloseable {
     }
 
     private int relativeOffset(IndexEntries unwritten, int number) {
-        return (number < unwritten.first() ? entries : unwritten).relativeOffset(number);
+        return number < unwritten.first()
+                ? entries.relativeOffset(number)
+                : unwritten.relativeOffset(number);
     }
 
     /// The checksum of all entries, which must be in the file.
     int checksum() {
-        CRC32C crc = new CRC32C();
-        crc.update(entries.bytes().slice(0, published * ENTRY_BYTES));
-        return (int) crc.getValue();
+        return entries.checksum(published);
     }
 
     /// Writes the footer after the entries, durably.
@@ -189,18 +187,16 @@ final class Index implements AutoCloseable {
     }
 
     private void truncate() throws IOException {
-        if (!LocalDisk.WINDOWS || !map.isOpen()) { // Windows cannot truncate a mapped file
-            file.truncate((long) published * ENTRY_BYTES + (sealed ? IndexFooter.BYTES : 0));
-        }
+        entries.truncate(file, published, sealed ? IndexFooter.BYTES : 0);
     }
 
     /// Unmaps the file and truncates it to its real size.
     @Override
     public void close() {
-        if (map.isOpen()) {
-            map.close();
+        if (entries.isOpen()) {
+            entries.close();
             try (DataFile last = file) {
-                if (LocalDisk.WINDOWS || !(last instanceof OnDemandFile)) { // else it was sealed
+                if (!(last instanceof OnDemandFile)) { // else it was sealed
                     flush();
                     truncate();
                 }

@@ -25,7 +25,7 @@ import proglog.OffsetRange;
 
 /// A log that keeps its records in files, in one directory. Thread-safe.
 ///
-/// Readers never wait for the writer. Appends of several threads share writes and syncs. Under
+/// Readers never wait for a write or its sync. Appends of several threads share both. Under
 /// [SyncPolicy#EVERY_APPEND] every record that was acknowledged or read is durable. After a crash,
 /// opening the log removes an incomplete last write, and fails if acknowledged records are corrupt.
 /// A failed sync closes the log for writing. After a restart the log still deduplicates a retry if
@@ -177,7 +177,7 @@ public final class SegmentedLog implements CommitLog {
 
     /// A cursor to close, whose records are in heap buffers that `memory` lends, given their size.
     public LogCursor follow(long offset, IntFunction<ByteBuffer> memory) {
-        return new SegmentCursor(segments, mark, offset, Optional.of(new LentMemory(disk, memory)));
+        return new SegmentCursor(segments, mark, offset, Optional.of(new LentMemory(memory)));
     }
 
     /// Whether appends can succeed. After a failed sync they fail until the log is reopened. After
@@ -223,7 +223,9 @@ public final class SegmentedLog implements CommitLog {
     /// Deletes every record at `offset` or above, durably: the next append gets `offset`.
     ///
     /// The caller must know that the records are not committed, as a Raft follower does. A cursor
-    /// beyond `offset` may still return records that it has already read from the disk.
+    /// beyond `offset` may still return records that it has already read from the disk. Readers of
+    /// the segment with `offset` wait meanwhile, and fail after a failure that closes the log for
+    /// writing.
     public void truncateSuffix(long offset) {
         change(
                 "truncation",
@@ -278,7 +280,7 @@ public final class SegmentedLog implements CommitLog {
             if (roller.hasOld()) {
                 forgetOld();
             }
-        } catch (IOException | InternalError e) { // the disk cannot read a file, or a mapped one
+        } catch (IOException | IllegalStateException | InternalError e) { // see Segments.read
             throw new LogUnavailableException("the age of a record is unknown: " + e, e);
         }
     }

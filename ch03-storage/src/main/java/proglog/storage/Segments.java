@@ -76,6 +76,20 @@ final class Segments {
         list = Stream.concat(list.stream(), Stream.of(segment)).toList();
     }
 
+    /// Closes `old`, and runs `change`, which replaces or deletes their files and takes them off
+    /// the list. Their readers wait until then. [PortableFiles] says why.
+    synchronized void whileClosed(List<Segment> old, WriteState.Change change) throws IOException {
+        for (Segment segment : old) {
+            segment.close();
+        }
+        change.run();
+    }
+
+    /// Whether `segment` is still in the list. Waits for [#whileClosed].
+    synchronized boolean keeps(Segment segment) {
+        return list.contains(segment);
+    }
+
     /// Keeps the first `count` segments and deletes the others, the last one first.
     void keepFirst(int count) throws IOException {
         List<Segment> all = list;
@@ -85,16 +99,11 @@ final class Segments {
     }
 
     /// Replaces all segments with `first`, and deletes the old segments. If an old segment has the
-    /// same base offset as `first`, its files have already been replaced.
+    /// same base offset as `first`, it is closed and its files have been replaced.
     void startOver(Segment first) throws IOException {
         List<Segment> all = list;
         list = List.of(first);
         all.stream().filter(old -> old.base() != first.base()).forEach(removed::add);
-        for (Segment old : all) {
-            if (old.base() == first.base()) {
-                old.close();
-            }
-        }
         awaitDeletions();
     }
 
@@ -192,7 +201,7 @@ final class Segments {
             } catch (IOException | IllegalStateException | InternalError e) {
                 // IllegalStateException: the file was unmapped. InternalError: the disk cannot read
                 // a mapped file.
-                if (holding(offset) == segment && offsets().contains(offset)) {
+                if (keeps(segment) && offsets().contains(offset)) {
                     throw new LogUnavailableException(
                             "offset %s could not be read from %s: %s"
                                     .formatted(offset, segment.store().path(), e),

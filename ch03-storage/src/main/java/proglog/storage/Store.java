@@ -42,6 +42,7 @@ final class Store implements Closeable {
     private final Path path;
     private final StoreHeader header;
     private final ReentrantLock syncing = new ReentrantLock(); // no truncation during a sync
+    private final OnDemandFile onDemand; // for readers that keep the file open
     private volatile DataFile file; // written under syncing
     private volatile Optional<MappedFile> map = Optional.empty(); // written by seal
     private volatile long size; // written by the writer
@@ -51,6 +52,7 @@ final class Store implements Closeable {
     private Store(Disk disk, Path path, DataFile file, StoreHeader header, long size) {
         this.disk = disk;
         this.path = path;
+        this.onDemand = new OnDemandFile(disk, path);
         this.file = file;
         this.header = header;
         this.size = size;
@@ -160,7 +162,7 @@ final class Store implements Closeable {
             if (now.equals(file)) {
                 throw e;
             }
-            file.read(bytes, 0, bytes.length, from); // the file was replaced meanwhile
+            file.read(bytes, 0, bytes.length, from); // the store was sealed meanwhile
         }
         return bytes;
     }
@@ -182,21 +184,17 @@ final class Store implements Closeable {
                 logger.warn("{} could not be mapped: it is read as a file", path, e);
             }
         }
-        use(new OnDemandFile(disk, path));
-    }
-
-    /// Opens the file for readers before a rename replaces it.
-    void keepOpen() throws IOException {
-        use(disk.open(path, StandardOpenOption.READ));
-    }
-
-    private void use(DataFile next) throws IOException {
         syncing.lock();
         try (DataFile _ = file) {
-            file = next;
+            file = new OnDemandFile(disk, path);
         } finally {
             syncing.unlock();
         }
+    }
+
+    /// Opens the file for a reader, until the store is closed at the latest.
+    OnDemandFile onDemand() {
+        return onDemand;
     }
 
     /// Syncs everything written so far, and returns how many bytes were not synced before. Any
@@ -218,10 +216,8 @@ final class Store implements Closeable {
     /// now on. Everything before the position `from` is known to be synced.
     Store repaired(long from, SegmentFiles files) throws IOException {
         force(); // a killed process may not have synced its last writes
-        if (!disk.repairLostWrites(path, from)) {
-            return this;
-        }
-        close();
+        close(); // a copy may replace the file
+        var _ = disk.repairLostWrites(path, from);
         return open(disk, files);
     }
 
@@ -258,7 +254,9 @@ final class Store implements Closeable {
 
     @Override
     public void close() throws IOException {
-        map.filter(MappedFile::isOpen).ifPresent(MappedFile::close);
-        file.close();
+        map.ifPresent(MappedFile::close);
+        try (onDemand) {
+            file.close();
+        }
     }
 }

@@ -2,7 +2,6 @@ package proglog.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import proglog.LogUnavailableException;
@@ -47,21 +46,23 @@ final class Truncation {
         }
         List<Segment> all = segments.all();
         int kept = all.indexOf(segments.holding(offset)) + 1;
-        Segment last = all.get(kept - 1);
-        prepare(last, offset);
+        prepare(all.get(kept - 1), offset);
+        List<Segment> changed = all.subList(kept - 1, all.size());
+        segments.whileClosed(changed, () -> cut(changed, kept));
+    }
+
+    private void cut(List<Segment> changed, int kept) throws IOException {
         // A sealed index implies that another segment follows. So these indexes are deleted before
         // any segment is.
-        for (Segment changed : all.subList(kept - 1, all.size())) {
-            Files.deleteIfExists(changed.files().index());
+        for (Segment segment : changed) {
+            PortableFiles.delete(segment.files().index());
         }
         disk.syncDirectory(directory);
         segments.keepFirst(kept);
-        last.store().keepOpen();
-        DurableFiles.rename(disk, last.files().temporary(), last.files().store());
-        Segment cut =
-                Recovery.openLast(disk, last.files(), config.maxIndexBytes(), new Producers());
-        segments.replaceLast(cut);
-        last.close();
+        SegmentFiles last = changed.getFirst().files();
+        DurableFiles.rename(disk, last.temporary(), last.store());
+        segments.replaceLast(
+                Recovery.openLast(disk, last, config.maxIndexBytes(), new Producers()));
     }
 
     private void prepare(Segment segment, long offset) {
@@ -91,15 +92,14 @@ final class Truncation {
         segments.awaitDeletions(); // a removed segment may have the name of the new one
         StoreHeader header = segments.active().store().header();
         SegmentFiles files = new SegmentFiles(directory, offset);
-        Files.deleteIfExists(files.index()); // an old segment of this name has it mapped
         // Only the segments of the highest epoch are valid. If a crash leaves older segments,
         // opening the log deletes them.
         StoreHeader next = new StoreHeader(offset, header.logId(), header.epoch() + 1);
-        for (Segment old : segments.all()) {
-            if (old.base() == offset) {
-                old.store().keepOpen();
-            }
-        }
-        segments.startOver(Segment.create(disk, files, next, config.maxIndexBytes()));
+        segments.whileClosed(
+                segments.all().stream().filter(old -> old.base() == offset).toList(),
+                () -> {
+                    PortableFiles.delete(files.index());
+                    segments.startOver(Segment.create(disk, files, next, config.maxIndexBytes()));
+                });
     }
 }

@@ -8,7 +8,8 @@
 ///
 /// An append is written, synced (`fsync`) and published, in that order ([LogWriter]), so no reader
 /// sees a record that a power failure could remove. Threads that append at the same time share the
-/// write and the sync ([GroupCommit]). Readers take no lock.
+/// write and the sync ([GroupCommit]). Readers take no lock, and wait only while a file that they
+/// need is replaced or truncated ([PortableFiles]).
 ///
 /// Opening a log reads only the last segment ([Recovery]). Each frame records how far its file was
 /// synced when the frame was written. So a later frame distinguishes corruption, which is reported,

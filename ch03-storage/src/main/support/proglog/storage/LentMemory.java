@@ -9,15 +9,15 @@ import java.util.function.IntFunction;
 /// Reads a store into heap buffers that the caller of a cursor lends. Not thread-safe.
 ///
 /// It keeps the store's file open, because a sealed store would open it for each read. Call
-/// [#closeFile] before you read another store.
+/// [#closeFile] before you read another store. Closing the store closes the file, too.
 final class LentMemory {
 
-    private final Disk disk;
     private final IntFunction<ByteBuffer> buffers;
-    private Optional<DataFile> file = Optional.empty();
+    private Optional<Borrowed> file = Optional.empty();
 
-    LentMemory(Disk disk, IntFunction<ByteBuffer> buffers) {
-        this.disk = disk;
+    private record Borrowed(OnDemandFile owner, DataFile open) {}
+
+    LentMemory(IntFunction<ByteBuffer> buffers) {
         this.buffers = buffers;
     }
 
@@ -31,12 +31,13 @@ final class LentMemory {
         int count = Math.toIntExact(to - from);
         try {
             if (file.isEmpty()) {
-                file = Optional.of(disk.open(store.path(), StandardOpenOption.READ));
+                OnDemandFile owner = store.onDemand();
+                file = Optional.of(new Borrowed(owner, owner.borrow(StandardOpenOption.READ)));
             }
             ByteBuffer target = buffers.apply(count).slice().limit(count);
-            file.get().read(target.array(), target.arrayOffset(), count, from);
+            file.get().open().read(target.array(), target.arrayOffset(), count, from);
             return target;
-        } catch (IOException _) { // the store may still read a file that a truncation has replaced
+        } catch (IOException _) { // the store may be able to read without another open file
             return ByteBuffer.wrap(store.read(from, to));
         }
     }
@@ -44,7 +45,7 @@ final class LentMemory {
     void closeFile() {
         try {
             if (file.isPresent()) {
-                file.get().close();
+                file.get().owner().giveBack(file.get().open());
             }
         } catch (IOException _) {
             // nothing was written

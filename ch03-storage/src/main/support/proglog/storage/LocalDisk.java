@@ -7,8 +7,6 @@ import java.nio.file.Path;
 /// The file system of this machine. Thread-safe.
 final class LocalDisk implements Disk {
 
-    static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
-
     @Override
     public DataFile open(Path path, OpenOption... options) throws IOException {
         return UninterruptibleFile.open(path, options);

@@ -44,10 +44,10 @@ record SegmentFiles(Path directory, long base) {
 
     /// Deletes the index durably, and then the store.
     void delete(Disk disk) throws IOException {
-        if (Files.deleteIfExists(index())) {
+        if (PortableFiles.delete(index())) {
             disk.syncDirectory(directory);
         }
-        Files.deleteIfExists(store());
+        PortableFiles.delete(store());
         disk.syncDirectory(directory);
     }
 
@@ -72,8 +72,8 @@ record SegmentFiles(Path directory, long base) {
     /// Deletes all segments in `directory`.
     static void deleteAll(Path directory) throws IOException {
         for (SegmentFiles files : list(directory)) {
-            Files.deleteIfExists(files.index());
-            Files.delete(files.store());
+            PortableFiles.delete(files.index());
+            PortableFiles.delete(files.store());
         }
     }
 
@@ -96,7 +96,7 @@ record SegmentFiles(Path directory, long base) {
                     name.append(Character.isDigit(c) ? (char) ('0' + Character.digit(c, 10)) : c);
                 }
                 if (!file.endsWith(name.toString())) {
-                    Files.move(file, file.resolveSibling(name.toString()));
+                    PortableFiles.move(file, file.resolveSibling(name.toString()));
                 }
             }
         }

@@ -10,7 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// The local disk, with failures, delays and counters for tests. For many threads.
 ///
-/// A failed write leaves half of its bytes in the file, as a real one can.
+/// A failed write leaves half of its bytes in the file, as a real one can. Like every file in a
+/// test, its files obey the rules of Windows: see [OpenFiles].
 final class FaultyDisk implements Disk {
 
     /// The operations that can fail.

@@ -154,6 +154,7 @@ final class SegmentsTest {
 
     @Test
     void replacesAllSegments() throws IOException {
+        segments.holding(13).close();
         Segment first = create(13, 13);
 
         segments.startOver(first);

@@ -3,6 +3,7 @@ package proglog.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -72,11 +73,13 @@ final class VerificationInUseTest {
 
     @Test
     void damageIsFoundWhileRecordsAreAppended() throws IOException {
-        try (SegmentedLog log = write(folder)) {
-            ThreeSegments files = new ThreeSegments(folder);
+        Path directory = folder.resolve("log");
+        try (SegmentedLog log = write(directory)) {
+            ThreeSegments files = new ThreeSegments(directory);
             files.flip(files.store(4), 5000);
 
-            Verification verification = verify(folder, new AtomicInteger(20), () -> append(log, 3));
+            Verification verification =
+                    verify(directory, new AtomicInteger(20), () -> append(log, 3));
 
             assertThat(verification.verdict()).isEqualTo(Verification.Verdict.DAMAGED);
         }
@@ -91,7 +94,10 @@ final class VerificationInUseTest {
                 change.run();
             }
         });
-        return Verification.of(disk, directory, Verification.ALL, new LogVisitor() {});
+        // The command runs in another process, whose open files the log cannot close. Under another
+        // name, they do not count as this process's in OpenFiles either.
+        Path seen = Files.createSymbolicLink(Path.of(directory + ".seen"), directory);
+        return Verification.of(disk, seen, Verification.ALL, new LogVisitor() {});
     }
 
     /// Three segments; the last one ends with zeros.
