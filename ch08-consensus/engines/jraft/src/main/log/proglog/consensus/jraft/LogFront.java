@@ -3,12 +3,14 @@ package proglog.consensus.jraft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.LogUnavailableException;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 import proglog.storage.SealedStore;
 
 /// What stands for the deleted front of a [RaftLog]: a compacted part, and a trim offset.
@@ -18,8 +20,8 @@ import proglog.storage.SealedStore;
 /// rename. In that directory and in each snapshot, **the compacted part reaches at least to the
 /// first segment**. One lock keeps that true. It is held to delete segments, to replace the
 /// compacted part, and to replace the log; it is taken after the log's own lock. Readers take it
-/// only to wait for a replacement of the log, so a reader that looks at the log first never sees an
-/// older compacted part.
+/// only to wait for one of those replacements, during which the compacted part is closed. So a
+/// reader that looks at the log first never sees an older compacted part.
 ///
 /// A state machine may drop what it knows about the records that are compacted. But JRaft restores
 /// a received snapshot's state at once, and installs its log later, or never if this log catches
@@ -93,17 +95,41 @@ final class LogFront implements AutoCloseable {
     /// more or records after `next` were deleted. Returns whether it did.
     boolean replace(RaftLog log, Optional<SealedStore> expected, Path next) throws IOException {
         lock.lock();
-        try (SealedStore written = SealedStore.open(next)) {
-            if (isClosed
-                    || !compacted.equals(expected)
-                    || written.offsets().next() < firstOffset(log)) {
+        try {
+            if (isClosed || !compacted.equals(expected) || end(next) < firstOffset(log)) {
                 return false;
             }
-            DurableFiles.rename(next, file);
-            load();
+            closeForReplacement();
+            try {
+                PortableFiles.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                reopen(log);
+            }
             return true;
         } finally {
+            isReplacing = false;
             lock.unlock();
+        }
+    }
+
+    // No rename may replace an open file, or move its directory: see PortableFiles.
+    private void closeForReplacement() throws IOException {
+        isReplacing = true;
+        if (compacted.isPresent()) {
+            compacted.get().close();
+        }
+    }
+
+    // Opens the new part, or the old one after a failed rename. If that fails, it is unknown which
+    // segments may be deleted, so the node has to open its log again.
+    private void reopen(RaftLog log) throws IOException {
+        try {
+            DurableFiles.syncDirectory(file.resolveSibling(""));
+            load();
+        } catch (IOException | RuntimeException failure) {
+            isClosed = true;
+            log.failure().complete(failure);
+            throw failure;
         }
     }
 
@@ -142,7 +168,7 @@ final class LogFront implements AutoCloseable {
     void replaceLog(LogFiles files, long firstOffset) throws IOException {
         lock.lock();
         try {
-            isReplacing = true;
+            closeForReplacement();
             carryOver(files.staged(), firstOffset);
             files.replace();
             load();
@@ -170,6 +196,9 @@ final class LogFront implements AutoCloseable {
     void deleteIfBefore(long offset) {
         if (compacted.filter(part -> part.offsets().next() < offset).isEmpty()) {
             return;
+        }
+        if (isClosed) { // the file may be a later part than the one that was open
+            throw LogUnavailableException.closed();
         }
         try {
             Files.deleteIfExists(file);

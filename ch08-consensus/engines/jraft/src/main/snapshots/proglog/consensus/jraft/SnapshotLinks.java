@@ -17,6 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import proglog.CorruptLogException;
+import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 import proglog.storage.SealedStore;
 
 /// The hard links of a node's snapshots to its segments. Thread-safe.
@@ -125,11 +127,11 @@ final class SnapshotLinks {
             Files.deleteIfExists(folder.resolve(stores.get(count).name()));
             count++;
         }
-        LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
+        LocalSnapshotMetaTable table = unsyncedTable();
         String list = folder.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString();
         if (count > 0 && Files.exists(Path.of(list)) && table.loadFromFile(list)) {
             removeMissing(folder, table);
-            var _ = table.saveToFile(list);
+            save(table, folder);
         }
     }
 
@@ -159,13 +161,28 @@ final class SnapshotLinks {
     }
 
     private static void link(Path folder, Path log, String tail) throws IOException {
-        LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
+        LocalSnapshotMetaTable table = unsyncedTable();
         String list = folder.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString();
         if (Files.exists(Path.of(list)) && table.loadFromFile(list)) {
             table.addFile(tail, LocalFileMeta.getDefaultInstance());
-            var _ = table.saveToFile(list);
+            save(table, folder);
         }
         Files.createLink(folder.resolve(tail), log.resolve(tail)); // a missing index is rebuilt
+    }
+
+    // If its rename is rejected, JRaft deletes the old file first, and then the new one. So it only
+    // gets to write under another name, and without syncs.
+    private static void save(LocalSnapshotMetaTable table, Path folder) throws IOException {
+        Path draft = folder.resolve("list.tmp");
+        PortableFiles.retry(() -> table.saveToFile(draft.toString()));
+        DurableFiles.sync(draft);
+        DurableFiles.rename(draft, folder.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE));
+    }
+
+    private static LocalSnapshotMetaTable unsyncedTable() {
+        RaftOptions options = new RaftOptions();
+        options.setSync(false);
+        return new LocalSnapshotMetaTable(options);
     }
 
     private static void removeMissing(Path folder, LocalSnapshotMetaTable table) {

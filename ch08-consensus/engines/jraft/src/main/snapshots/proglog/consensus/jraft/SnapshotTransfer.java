@@ -5,10 +5,10 @@ import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import com.alipay.sofa.jraft.storage.snapshot.local.SnapshotFileReader;
 import com.alipay.sofa.jraft.util.ByteBufferCollector;
+import java.io.DataInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,10 +138,11 @@ final class SnapshotTransfer extends SnapshotFileReader {
         }
     }
 
+    // Not a RandomAccessFile: on Windows it would keep retention from deleting the file's links.
     private byte[] read(String name, long position, int count) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(folder.resolve(name).toFile(), "r")) {
+        try (var file = new DataInputStream(Files.newInputStream(folder.resolve(name)))) {
             byte[] bytes = new byte[count];
-            file.seek(position);
+            file.skipNBytes(position);
             file.readFully(bytes);
             return bytes;
         }

@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
+import proglog.storage.PortableFiles;
 
 /// JRaft's snapshot storage, but a failed snapshot does not end the node, as it would in JRaft: it
 /// is tried again. Thread-safe.
@@ -178,6 +180,7 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
     private final class Writer extends LocalSnapshotWriter {
 
         private boolean isClosed; // by the thread that writes
+        private boolean isListed; // whether its final list of files is written; the same
 
         Writer() {
             super(temporary, JRaftSnapshotStorage.this, options);
@@ -186,6 +189,17 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
         @Override
         public boolean saveMeta(SnapshotMeta meta) {
             return isClosed || super.saveMeta(meta);
+        }
+
+        // JRaft calls it before each attempt to rename the directory. A new file would attract the
+        // virus scanner again.
+        @Override
+        public boolean sync() throws IOException {
+            if (!isListed) {
+                PortableFiles.retry(super::sync); // it throws rather than return false
+                isListed = isClosed;
+            }
+            return true;
         }
 
         @Override
@@ -199,12 +213,21 @@ final class JRaftSnapshotStorage extends LocalSnapshotStorage {
             }
             boolean wasOk = isOk();
             try {
-                links.close(() -> super.close(keepsDataOnError));
+                PortableFiles.retry(() -> rename(keepsDataOnError));
             } catch (RuntimeException failure) { // JRaft would never take a snapshot again
                 logger.debug("{} could not be renamed", temporary, failure);
             }
             if (wasOk) {
                 requireInPlace(getSnapshotIndex());
+            }
+        }
+
+        private void rename(boolean keepsDataOnError) throws IOException {
+            try {
+                links.close(() -> super.close(keepsDataOnError));
+            } catch (DirectoryNotEmptyException cleanUp) { // JRaft's, after a rejected rename
+                Throwable[] causes = cleanUp.getSuppressed();
+                throw causes.length > 0 && causes[0] instanceof IOException cause ? cause : cleanUp;
             }
         }
 

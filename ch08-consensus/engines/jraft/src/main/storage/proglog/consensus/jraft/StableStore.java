@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// Stores the node's term, and its vote in that term. Thread-safe; JRaft calls it under its lock.
 ///
@@ -118,7 +119,7 @@ final class StableStore implements RaftMetaStorage {
         }
         for (Path left : List.of(aside(file), previous)) {
             if (Files.isRegularFile(left) && Files.notExists(room(file))) {
-                Files.move(left, room(file), StandardCopyOption.ATOMIC_MOVE);
+                PortableFiles.move(left, room(file), StandardCopyOption.ATOMIC_MOVE);
             }
         }
         Files.deleteIfExists(aside(file));
@@ -153,7 +154,7 @@ final class StableStore implements RaftMetaStorage {
     // The rename of the vote is synced, so no crash makes the room the vote again.
     private void keepRoom() {
         try {
-            Files.move(previous(file), room(file), StandardCopyOption.ATOMIC_MOVE);
+            PortableFiles.move(previous(file), room(file), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) { // then another block is reserved
             logger.debug("the block of the previous vote is not reused", e);
         }
@@ -163,7 +164,7 @@ final class StableStore implements RaftMetaStorage {
     private void write(Vote next) throws IOException {
         Path aside = aside(file);
         if (Files.exists(room(file))) {
-            Files.move(room(file), aside, StandardCopyOption.ATOMIC_MOVE);
+            PortableFiles.move(room(file), aside, StandardCopyOption.ATOMIC_MOVE);
         }
         byte[] bytes = next.encode();
         try (RandomAccessFile written = new RandomAccessFile(aside.toFile(), "rw")) {

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,60 @@ final class LogFrontTest {
         assertThat(front.end()).isEqualTo(4);
         assertThat(front.lock().isLocked()).isFalse();
         assertClosed(before);
+    }
+
+    @Test
+    void aReaderWhosePartWasClosedGetsTheNextOne() throws Exception {
+        var _ = compact(log, 1);
+        AtomicBoolean isOver = new AtomicBoolean();
+        FutureTask<Void> reader = new FutureTask<>(() -> readUntil(isOver), null);
+        Thread.ofPlatform().start(reader);
+
+        try {
+            for (long offset = 2; offset < 20; offset++) {
+                assertThat(replace(front.compacted(), offset)).isTrue();
+            }
+        } finally {
+            isOver.set(true);
+        }
+
+        reader.get();
+    }
+
+    private void readUntil(AtomicBoolean isOver) {
+        while (!isOver.get()) {
+            SealedStore part = front.compacted().orElseThrow();
+            try {
+                var _ = part.read(part.summaryPosition());
+            } catch (IOException _) {
+                assertThat(front.compacted().orElseThrow()).isNotSameAs(part);
+            }
+        }
+    }
+
+    @Test
+    void failsTheNodeIfNoPartCanBeOpenedAfterAFailedRename() throws IOException {
+        SealedStore before = compact(log, 2);
+        Files.delete(front.file());
+        Files.createDirectory(front.file());
+
+        assertThatThrownBy(() -> replace(Optional.of(before), 4)).isInstanceOf(IOException.class);
+
+        assertThat(log.failure()).isCompleted();
+        assertThat(front.end()).isEqualTo(2);
+        assertThatThrownBy(() -> front.deleteIfBefore(3))
+                .isInstanceOf(LogUnavailableException.class);
+    }
+
+    @Test
+    void closesItsPartBeforeAnInstalledLogMovesTheDirectory() throws IOException {
+        SealedStore before = compact(log, 2);
+        writeCompacted(stagedPart(), 4);
+
+        log.writer().installStaged(0);
+
+        assertClosed(before);
+        assertThat(front.end()).isEqualTo(4);
     }
 
     @Test
