@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
 import proglog.Bytes;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// The next version of a file, until it gets that file's name. Immutable.
 ///
@@ -78,7 +79,7 @@ record Draft(Path target, Path folder) implements AutoCloseable {
 
     /// Gives the draft the name of the target.
     void publish(CopyOption... options) throws IOException {
-        Files.move(file(), target, options);
+        PortableFiles.move(file(), target, options);
         DurableFiles.syncDirectory(parent(target));
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// A new file under a unique temporary name, until it is complete. It replaces no other file. Only
 /// its owner may read it. Immutable.
@@ -45,7 +46,7 @@ record PartialFile(Path path, Path target) implements AutoCloseable {
         try {
             Files.createLink(target, path);
         } catch (IOException | UnsupportedOperationException _) { // some file systems have no links
-            Files.move(path, target);
+            PortableFiles.move(path, target);
         }
     }
 

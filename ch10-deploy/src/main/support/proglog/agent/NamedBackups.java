@@ -32,6 +32,7 @@ import proglog.named.StoppedLogs;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// Puts the partitions into a backup, and takes them out again. Thread-safe.
 ///
@@ -172,7 +173,7 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         NodeFiles target = new NodeFiles(replica.directory());
         Path incoming = target.beginRestore();
         for (LogFile file : files) {
-            Files.move(unpacked.resolve(file.inBackup()), incoming.resolve(file.name()));
+            PortableFiles.move(unpacked.resolve(file.inBackup()), incoming.resolve(file.name()));
         }
         DurableFiles.syncDirectory(incoming);
         return target.finishRestore(replica, RESTORED);

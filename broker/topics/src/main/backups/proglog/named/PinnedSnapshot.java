@@ -1,8 +1,8 @@
 package proglog.named;
 
 import com.google.protobuf.UnsafeByteOperations;
+import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -70,8 +70,9 @@ final class PinnedSnapshot {
         Path path = folder.resolve(unread.getFirst().getKey());
         long size = unread.getFirst().getValue();
         int length = (int) Math.min(size - positionInFile, chunk.length - filled);
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-            file.seek(positionInFile);
+        // Not a RandomAccessFile: on Windows it would keep retention from deleting the log's link.
+        try (DataInputStream file = new DataInputStream(Files.newInputStream(path))) {
+            file.skipNBytes(positionInFile);
             file.readFully(chunk, filled, length);
         }
         positionInFile += length;

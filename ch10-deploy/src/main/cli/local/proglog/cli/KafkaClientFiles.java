@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import proglog.ShellWord;
 import proglog.agent.Setting;
 import proglog.security.TlsFiles;
+import proglog.storage.PortableFiles;
 
 /// The files with which Kafka's clients reach a local cluster as `root`: `kcat.conf` for all that
 /// are built on librdkafka, and `client.properties` for Java's. Immutable.
@@ -62,6 +63,6 @@ record KafkaClientFiles(ClusterDirectory directory, ClusterPlan plan) {
     // Only its owner can read a temporary file.
     private void writeSecret(Path file, List<String> lines) throws IOException {
         Path written = Files.write(Files.createTempFile(directory.path(), "client", ".tmp"), lines);
-        Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
+        PortableFiles.move(written, file, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -3,8 +3,9 @@ package proglog.cli;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -63,10 +64,11 @@ final class LogsCommand extends LocalCommand {
         if (!Files.exists(node.log())) {
             throw new IOException(node.name() + " has no server log yet");
         }
-        try (RandomAccessFile file = new RandomAccessFile(node.log().toFile(), "r");
-                InputStream log = Channels.newInputStream(file.getChannel());
+        // Not a RandomAccessFile: on Windows it would keep `down --delete` from deleting the file.
+        try (FileChannel file = FileChannel.open(node.log());
+                InputStream log = Channels.newInputStream(file);
                 OutputStream out = context().terminal().out()) {
-            file.seek(lastLines(file));
+            file.position(lastLines(file));
             log.transferTo(out);
             out.flush();
             while (follows && !Thread.currentThread().isInterrupted()) {
@@ -83,14 +85,14 @@ final class LogsCommand extends LocalCommand {
     }
 
     // The position of the first line to print.
-    private long lastLines(RandomAccessFile file) throws IOException {
+    private long lastLines(FileChannel file) throws IOException {
         if (lines == 0) {
-            return file.length();
+            return file.size();
         }
         long wanted = lines;
-        for (long at = file.length() - 1; at > 0; at--) {
-            file.seek(at - 1);
-            if (file.read() == '\n' && --wanted <= 0) {
+        ByteBuffer one = ByteBuffer.allocate(1);
+        for (long at = file.size() - 1; at > 0; at--) {
+            if (file.read(one.clear(), at - 1) == 1 && one.get(0) == '\n' && --wanted <= 0) {
                 return at;
             }
         }
