@@ -21,6 +21,13 @@ final class PortableFilesRuleTest {
     }
 
     @Test
+    void twoClassesLetJRaftRenameAListOfFiles() {
+        assertThat(callersOf("com.alipay.*.LocalSnapshotMetaTable.saveToFile"))
+                .as("make the call in PortableFiles.retry")
+                .containsExactly("LinkedSnapshots", "SnapshotLinks");
+    }
+
+    @Test
     void twoClassesMapFiles() {
         assertThat(callersOf("java.nio.channels.FileChannel.map"))
                 .as("a mapped file cannot be replaced, truncated or deleted: use MappedFile")

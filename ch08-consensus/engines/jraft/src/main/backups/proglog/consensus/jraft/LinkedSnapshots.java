@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.storage.PortableFiles;
 
 /// Takes snapshots for backups. Thread-safe.
 ///
@@ -51,9 +52,8 @@ record LinkedSnapshots(JRaftNode raft, StateSnapshots<?> state, Lock applying) {
             applying.unlock();
         }
         table.setMeta(meta.build());
-        if (!table.saveToFile(folder.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString())) {
-            throw new IOException("the list of files cannot be written to " + folder);
-        }
+        String list = folder.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE).toString();
+        PortableFiles.retry(() -> table.saveToFile(list)); // it throws rather than return false
         return meta.getLastIncludedIndex();
     }
 
