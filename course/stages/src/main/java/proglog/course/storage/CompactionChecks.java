@@ -209,9 +209,8 @@ public abstract class CompactionChecks extends StorageChecks {
         for (Throwable cause = story; cause != null; cause = cause.getCause()) {
             if (cause instanceof AccessDeniedException denied) {
                 String name = Operation.nameOf(String.valueOf(denied.getFile()));
-                String deed = "opens the directory %s, and the log fails if it cannot";
-                return Warning.of(
-                        "FileChannel.open", denied.getStackTrace(), deed.formatted(name), advice);
+                String deed = "opens the directory " + name + ", and the log fails if it cannot";
+                return Warning.of("FileChannel.open", denied.getStackTrace(), deed, advice);
             }
         }
         return new Warning(
