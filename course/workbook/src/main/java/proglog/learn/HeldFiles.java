@@ -26,6 +26,8 @@ final class HeldFiles {
         }
 
         @Override
+        @SuppressWarnings(
+                "OverrideThrowableToString") // a reader sees this text, and needs no class name
         public String toString() {
             return "%s (%s)".formatted(getMessage(), getCause());
         }
