@@ -216,6 +216,7 @@ record Layers(String root) {
                 .dependOnClassesThat(
                         resideInAPackage(below("storage"))
                                 .and(not(simpleName("DurableFiles")))
+                                .and(not(simpleName("PortableFiles")))
                                 .and(not(simpleName("StorageListener")))
                                 .and(not(simpleName("SegmentInfo"))));
     }

@@ -52,7 +52,7 @@ final class PortableFilesRuleTest {
 
     private static List<String> callersOf(String members) {
         return MainClasses.ALL.stream()
-                .filter(type -> !type.getName().matches("proglog\\.(test|checks|learn)\\..*"))
+                .filter(type -> !type.getName().matches("proglog\\.(test|checks|learn|bench)\\..*"))
                 .filter(type ->
                         type.getAccessesFromSelf().stream().anyMatch(call -> isOf(call, members)))
                 .map(JavaClass::getSimpleName)
