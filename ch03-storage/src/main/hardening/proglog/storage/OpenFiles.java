@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class OpenFiles {
 
     private static final boolean IS_ENABLED = OpenFiles.class.desiredAssertionStatus();
-    private static final Runnable NOTHING = () -> {};
 
     // How often each path is in use. Static, because open files belong to the process.
     private static final ConcurrentNavigableMap<String, Integer> OPEN =
@@ -26,12 +25,12 @@ final class OpenFiles {
 
     /// Counts `file` as open until the result is run.
     static Runnable opened(Path file) {
-        return IS_ENABLED ? count(OPEN, name(file)) : NOTHING;
+        return IS_ENABLED ? count(OPEN, name(file)) : () -> {};
     }
 
     /// Counts `file` as mapped until the result is run.
     static Runnable mapped(Path file) {
-        return IS_ENABLED ? count(MAPPED, name(file)) : NOTHING;
+        return IS_ENABLED ? count(MAPPED, name(file)) : () -> {};
     }
 
     private static Runnable count(ConcurrentNavigableMap<String, Integer> uses, String name) {
