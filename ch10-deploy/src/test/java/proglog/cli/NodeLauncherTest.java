@@ -28,7 +28,8 @@ final class NodeLauncherTest {
     void aNodeHasItsSettingsFromAFile() {
         LocalNode node = new LocalNode(folder, 1, 9410);
         NodeLauncher launcher =
-                new NodeLauncher(Path.of("java"), Path.of("flags"), "classes", Optional.empty());
+                new NodeLauncher(
+                        Path.of("java"), List.of(Path.of("flags")), "classes", Optional.empty());
 
         assertThat(ofJava(launcher.command(node, "t")))
                 .containsExactly(
@@ -58,7 +59,7 @@ final class NodeLauncherTest {
 
         assertThat(launcher.cache()).contains(cache);
         assertThat(launcher.command(new LocalNode(folder, 0, 9400), "t"))
-                .containsSequence("-XX:AOTCache=" + cache, "-Xlog:aot=off", "-Xlog:cds=off");
+                .containsSequence("-XX:AOTCache=" + cache, "-Xlog:aot=off,cds=off:stderr");
     }
 
     @Test
@@ -67,10 +68,22 @@ final class NodeLauncherTest {
 
         NodeLauncher launcher = NodeLauncher.of(context(Map.of("PROGLOG_HOME", folder.toString())));
 
-        assertThat(launcher.flags()).isEqualTo(folder.resolve("jvm.flags"));
+        assertThat(launcher.flags()).containsExactly(folder.resolve("jvm.flags"));
         assertThat(launcher.classPath().split(File.pathSeparator))
                 .isNotEmpty()
                 .allMatch(place -> Path.of(place).isAbsolute());
+    }
+
+    @Test
+    void aNodeGetsTheFlagsThatTheLauncherChoseForThisSystem() throws IOException {
+        Path flags = Files.createFile(folder.resolve("jvm.flags"));
+        Map<String, String> environment =
+                Map.of("PROGLOG_HOME", folder.toString(), "PROGLOG_SYSTEM_FLAGS", "linux.flags");
+
+        assertThat(
+                        NodeLauncher.of(context(environment))
+                                .command(new LocalNode(folder, 0, 9400), "t"))
+                .containsSequence("@" + flags, "@linux.flags");
     }
 
     @Test

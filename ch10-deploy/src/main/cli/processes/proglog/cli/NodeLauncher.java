@@ -9,15 +9,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Starts nodes as processes that outlive this one, with the same Java, class path and flags.
 /// Immutable.
 ///
 /// @param java the Java executable
-/// @param flags file with JVM flags
+/// @param flags the files with JVM flags: those of every system, and those of this one
 /// @param classPath absolute class path
 /// @param cache Java's ahead-of-time cache for that class path, if it exists
-record NodeLauncher(Path java, Path flags, String classPath, Optional<Path> cache) {
+record NodeLauncher(Path java, List<Path> flags, String classPath, Optional<Path> cache) {
 
     private static final String IN_THE_SOURCES = "tools/launcher";
 
@@ -34,7 +35,10 @@ record NodeLauncher(Path java, Path flags, String classPath, Optional<Path> cach
         }
         return new NodeLauncher(
                 Path.of(System.getProperty("java.home"), "bin", "java"),
-                flags,
+                Stream.concat(
+                                Stream.of(flags),
+                                context.variable("PROGLOG_SYSTEM_FLAGS").map(Path::of).stream())
+                        .toList(),
                 absolute(System.getProperty("java.class.path")),
                 context.variable("PROGLOG_CACHE").map(Path::of).filter(Files::exists));
     }
@@ -74,15 +78,12 @@ record NodeLauncher(Path java, Path flags, String classPath, Optional<Path> cach
     List<String> command(LocalNode node, String ticket) {
         List<String> command = new ArrayList<>();
         command.add(java.toString());
-        command.add("@" + flags);
+        flags.forEach(file -> command.add("@" + file));
         command.add("-Xmx512m");
         command.add("-D%s=%s".formatted(PidFile.TICKET, ticket));
         cache.ifPresent(file -> {
             command.add("-XX:AOTCache=" + file);
-            command.addAll(
-                    List.of(
-                            "-Xlog:aot=off",
-                            "-Xlog:cds=off")); // no warning if the cache does not match
+            command.add("-Xlog:aot=off,cds=off:stderr"); // no warning if the cache does not match
         });
         command.addAll(List.of("-cp", classPath));
         command.addAll(List.of(Main.class.getName(), "serve"));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import proglog.cli.ProcessControl;
 
 /// A child JVM that runs one node, by default with a heap of 256 MiB at most. For one thread only.
@@ -16,7 +17,7 @@ public final class BenchProcess implements AutoCloseable {
 
     /// The JVM flags of every measured node.
     public static final List<String> FLAGS =
-            List.of(
+            withSystemFlags(
                     "-Xmx256m",
                     "-XX:+UseG1GC",
                     "-XX:G1HeapRegionSize=4m", // so that entries of a MiB are not humongous
@@ -25,7 +26,6 @@ public final class BenchProcess implements AutoCloseable {
                     "-XX:InlineSmallCode=800",
                     "-XX:MaxInlineLevel=6",
                     "-Dio.netty.leakDetection.level=disabled",
-                    "-XX:TrimNativeHeapInterval=2000",
                     "--enable-native-access=ALL-UNNAMED",
                     "--add-opens=java.base/java.util=ALL-UNNAMED", // for Kryo, as in the launcher
                     "--add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED",
@@ -38,6 +38,12 @@ public final class BenchProcess implements AutoCloseable {
 
     private BenchProcess(ProcessControl control) {
         this.control = control;
+    }
+
+    /// `flags`, and those that the launcher has chosen for this system.
+    public static List<String> withSystemFlags(String... flags) {
+        Stream<String> ofSystem = Stream.ofNullable(System.getenv("PROGLOG_SYSTEM_FLAGS"));
+        return Stream.concat(Stream.of(flags), ofSystem.map(file -> "@" + file)).toList();
     }
 
     /// Starts `main` with additional JVM flags, and appends its output to the file `output`.

@@ -41,7 +41,8 @@ public record ServeCommand(Path checkout) {
         String name = "node-" + number;
         List<String> command = new ArrayList<>();
         command.add(BenchProcess.java());
-        command.add("@" + checkout.resolve("tools/launcher/jvm.flags").toAbsolutePath());
+        Path flags = checkout.resolve("tools/launcher/jvm.flags").toAbsolutePath();
+        command.addAll(BenchProcess.withSystemFlags("@" + flags));
         command.add("-Xmx1G");
         command.addAll(List.of("-cp", BenchProcess.classPath(checkout, "ch10-deploy")));
         command.add(Main.class.getName());
