@@ -59,6 +59,7 @@
     <module>tools/benchmarks</module>
     <module>tools/deploy-tests</module>
     <module>tools/kafka-tests</module>
+    <module>tools/launcher</module>
     <module>course/stages</module>
     <module>course/stages/answers</module>
     <module>course/exam</module>
@@ -333,6 +334,11 @@
       <dependency>
         <groupId>dev.proglog</groupId>
         <artifactId>proglog-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>launcher</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

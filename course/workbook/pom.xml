@@ -23,6 +23,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>launcher</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -25,6 +25,12 @@
   </properties>
 
   <dependencies>
+    <!-- built first, for the tests of its scripts -->
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>launcher</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
       <artifactId>ch01-http-log</artifactId>

@@ -1,5 +1,6 @@
 @echo off
-rem Finds a Java 25 and sets JAVA_HOME, for proglog.cmd of the sources and of a distribution. %1 is the program that it must have.
+rem Finds a Java 25 and sets JAVA_HOME, for the batch files of the sources and of a distribution.
+rem Its first argument is the program that the Java must have. Its second one is launcher or learn.
 set "TOOL=%~1"
 set "FOUND="
 call :try "%JAVA_HOME%"
@@ -17,10 +18,21 @@ if not defined FOUND (
     exit /b 1
 )
 set "JAVA_HOME=%FOUND%"
+if "%~2"=="learn" exit /b 0
+rem The user's options for Java are meant for the program that the launcher starts.
+set "PROGLOG_HIDDEN_JAVA_TOOL_OPTIONS=%JAVA_TOOL_OPTIONS%"
+set "PROGLOG_HIDDEN_JDK_JAVA_OPTIONS=%JDK_JAVA_OPTIONS%"
+set "PROGLOG_HIDDEN__JAVA_OPTIONS=%_JAVA_OPTIONS%"
+set "JAVA_TOOL_OPTIONS="
+set "JDK_JAVA_OPTIONS="
+set "_JAVA_OPTIONS="
 exit /b 0
 
 :try
 if defined FOUND exit /b 0
 if not exist "%~1\bin\%TOOL%" exit /b 0
-findstr /r "^JAVA_VERSION=.25[^0-9]" "%~1\release" >nul 2>&1 && set "FOUND=%~1"
+if not exist "%~1\release" exit /b 0
+set "VERSION=none"
+for /f "usebackq tokens=1,2 delims==" %%a in ("%~1\release") do if "%%a"=="JAVA_VERSION" set "VERSION=%%~b."
+if "%VERSION:~0,3%"=="25." set "FOUND=%~1"
 exit /b 0

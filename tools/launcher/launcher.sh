@@ -1,10 +1,9 @@
 # shellcheck shell=sh
-# What ./proglog has in common with bin/proglog of a distribution. Both read it, after they have set
+# What the scripts for sh must do before there is a JVM: find a Java, and start the launcher with it. They read this file after
+# they have set
 #   root      their folder
 #   program   how they are called, for messages
 #   need      what they need, and tool, a program by which it is known: a JDK 25 has javac
-#   flags     the file with the JVM's flags
-#   acl       the folder of the default access list
 
 # A systemd unit without User= has none, and Maven needs one, too.
 if [ -z "${HOME:-}" ]; then
@@ -122,6 +121,7 @@ may_fetch_jdk() {
 
 # Finds a Java, fetches one, or ends with what to do.
 choose_java() {
+    ! is_java_25 "${JAVA_HOME:-}" || return 0
     JAVA_HOME=$(find_java)
     if ! is_java_25 "$JAVA_HOME" && may_fetch_jdk && fetch_jdk; then
         JAVA_HOME=$(find_java)
@@ -142,12 +142,11 @@ END
 
 need_java() {
     choose_java
-    export JAVA_HOME
-    export PROGLOG_ACL="${PROGLOG_ACL:-$acl}" # the access list, unless told otherwise
-    export PROGLOG_HOME="$root"
-    export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}" # glibc has eight for each core otherwise, and a node 50 MiB more
-    # JRaft handles the signal by which Java's Flight Recorder looks at threads: it would write files each time.
-    [ ! -d /proc/self ] || export _JAVA_SR_SIGNUM="${_JAVA_SR_SIGNUM:-40}"
+    # A JVM cannot tell which of its outputs are a terminal.
+    PROGLOG_TERMINALS=
+    [ ! -t 1 ] || PROGLOG_TERMINALS=1
+    [ ! -t 2 ] || PROGLOG_TERMINALS=${PROGLOG_TERMINALS}2
+    export JAVA_HOME PROGLOG_TERMINALS PROGLOG_HOME="$root"
     # Where no language is set, or one that is not installed, Java finds no file whose name has a letter beyond ASCII.
     case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
         C | POSIX) language= ;;
@@ -158,46 +157,31 @@ need_java() {
     esac
 }
 
-# add_jars <folder>: its jars, to the class path in $path. Ours come first: the engine jraft has newer versions of classes that a
-# library brings, too. Chapter 10 is the very first: each chapter has a logback.xml, and the first one counts.
-add_jars() {
-    for jar in "$1"/ch10*.jar "$1"/ch[!1]*.jar "$1"/[!c]*.jar "$1"/c[!h]*.jar; do
-        [ ! -f "$jar" ] || path=${path:+$path:}$jar
-    done
-}
+plan_to= heap=
 
-# What a node and a command of chapter 10 need, parsed and linked already: Java's ahead-of-time cache. A command takes two
-# thirds of the time with it. It is optional, and valid only for jars in the same order and with the same modification times.
-#
-# make_cache <file> [command]: for the jars of $path. A node is started, used and stopped. That the cache cannot be made is no failure.
-# Classes are loaded when they are used: a command needs a fifth of a node's.
-make_cache() {
-    if [ -t 2 ]; then
-        printf 'making the ahead-of-time cache, once ...' >&2
-    elif [ "${2:-}" = dev ]; then # someone waits for its first line, in an IDE or a file
-        echo 'proglog: making the ahead-of-time cache, once' >&2
+# boot [arguments]: the program $name of a checkout, in the place of this shell. At its first use, Java runs Boot as a source.
+boot() {
+    if [ -f "$classes/compiled" ]; then
+        set -- -cp "$classes" proglog.launcher.Boot "$name" "$@"
+    else
+        set -- "$root/tools/launcher/src/main/java/proglog/launcher/Boot.java" "$name" "$@"
     fi
-    mkdir -p "${1%/*}"
-    (cd "${1%/*}" && "$JAVA_HOME/bin/java" "@$flags" -Xmx512m -XX:-AOTClassLinking "-XX:AOTCacheOutput=$1.new" -cp "$path" proglog.cli.Rehearsal &&
-        mv "$1.new" "$1") >"${1%/*}/aot-training.log" 2>&1 </dev/null || true
-    [ ! -t 2 ] || printf '\r\033[K' >&2
+    exec "$JAVA_HOME/bin/java" "@$flags" ${heap:+"$heap"} ${plan_to:+"$plan_to"} "$@"
 }
 
-# run_command [arguments]: the command line of chapter 10 in the place of this shell, with the jars of $path, and the cache
-# in $cache if there is one
-run_command() {
-    # A JVM cannot tell which of its outputs are a terminal.
-    PROGLOG_TERMINALS=
-    [ ! -t 1 ] || PROGLOG_TERMINALS=1
-    [ ! -t 2 ] || PROGLOG_TERMINALS=${PROGLOG_TERMINALS}2
-    export PROGLOG_TERMINALS
-    [ -z "$cache" ] || export PROGLOG_CACHE="$cache" # for the nodes that it starts
-    quick=
-    case $1 in
-        produce | consume | backup | serve) ;; # only C2 uses the processor's AES
-        dev) quick=@${flags%/*}/dev.flags ;;
-        *) quick=-XX:TieredStopAtLevel=1 ;; # over before C2 would pay
-    esac
-    exec "$JAVA_HOME/bin/java" "@$flags" ${quick:+"$quick"} \
-        ${cache:+"-XX:AOTCache=$cache" -Xlog:aot=off -Xlog:cds=off} -cp "$path" proglog.cli.Main "$@"
+# follow_plan <function> [arguments]: the function starts the launcher, whose class Plan writes commands for this shell to the
+# descriptor 3. The user's options for Java are meant for the program that those commands start.
+follow_plan() {
+    launcher=$1
+    shift
+    {
+        plan=$(
+            plan_to=-Dproglog.plan=/dev/fd/3
+            export PROGLOG_HIDDEN_JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-}" PROGLOG_HIDDEN_JDK_JAVA_OPTIONS="${JDK_JAVA_OPTIONS:-}" \
+                PROGLOG_HIDDEN__JAVA_OPTIONS="${_JAVA_OPTIONS:-}"
+            unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+            "$launcher" "$@" 3>&1 >&4 4>&-
+        )
+    } 4>&1
+    eval "$plan"
 }

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import proglog.launcher.HeldFiles;
+import proglog.launcher.Turn;
 
 /// Copies of the repository's directories of classes. A program loads a class when it first needs
 /// it, so it runs on copies, which no later build writes to. The caller holds [Turn#toBuild].

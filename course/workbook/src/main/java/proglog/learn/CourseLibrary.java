@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import proglog.launcher.HeldFiles;
+import proglog.launcher.Turn;
 
 /// The one dependency of a reader's project: the module `course/stages` and all that it needs.
 /// Immutable.

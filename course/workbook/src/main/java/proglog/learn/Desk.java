@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import proglog.launcher.HeldFiles;
 
 /// Where a reader works on one chapter. Nothing that they wrote is deleted here: what would be
 /// replaced is kept in `.learn/backups` first. For one thread only.

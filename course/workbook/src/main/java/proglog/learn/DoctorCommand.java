@@ -2,24 +2,24 @@ package proglog.learn;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import proglog.launcher.Machine;
+import proglog.launcher.Prerequisites;
 
 /// `./learn doctor`: what this machine needs, and how to get what is missing. It builds what the
 /// first check needs.
 record DoctorCommand(Course course, PrintStream out) {
 
-    private static final long DISK_GIBIBYTES = 3;
-    private static final int JDK = 25;
-
     int run() {
-        boolean isFit = jdk();
-        isFit &= disk();
+        boolean isFit = true;
+        for (Prerequisites.Finding finding :
+                new Prerequisites(Machine.here(), course.root()).findings()) {
+            isFit &= say(finding.isMet(), finding.text(), finding.text());
+        }
         ports();
         docker();
         if (isFit) {
@@ -36,26 +36,6 @@ record DoctorCommand(Course course, PrintStream out) {
             new Build(course.root(), out).ensure(first);
         } else {
             CourseLibrary.build(course.root(), out);
-        }
-    }
-
-    private boolean jdk() {
-        int version = Runtime.version().feature();
-        return say(
-                version == JDK,
-                "JDK %s in %s".formatted(Runtime.version(), System.getProperty("java.home")),
-                "the course needs JDK 25; see https://adoptium.net");
-    }
-
-    private boolean disk() {
-        try {
-            long free = Files.getFileStore(course.root()).getUsableSpace() >> 30;
-            return say(
-                    free >= DISK_GIBIBYTES,
-                    "%s GiB of disk are free".formatted(free),
-                    "builds and the local cluster need %s GiB".formatted(DISK_GIBIBYTES));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

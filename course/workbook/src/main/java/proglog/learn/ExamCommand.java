@@ -19,6 +19,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import proglog.launcher.HeldFiles;
+import proglog.launcher.Turn;
 
 /// `./learn exam`: builds the module `course/exam`, compiles the programs that it compares, and
 /// runs it in a process of its own. Another process, on the reader's classes, counts the rungs.
@@ -223,7 +225,7 @@ record ExamCommand(Project project, PrintStream out) {
             if (!build.isFresh(module)) {
                 out.println(
                         "building the exam and the production node; this takes a few minutes ...");
-                build.run(MODULE, "the exam does not build");
+                build.run(List.of(MODULE), "the exam does not build");
             }
             // Ours come first: the engine jraft replaces classes of a library.
             return new ClassPath(

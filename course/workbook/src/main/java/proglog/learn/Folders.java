@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import proglog.launcher.HeldFiles;
 
 /// Folders that hold nothing but what was made here.
 final class Folders {

@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import proglog.launcher.HeldFiles;
+import proglog.launcher.LaunchException;
+import proglog.launcher.Turn;
 
 /// `./learn`: what the commands are called, and the class of each.
 ///
@@ -110,13 +113,13 @@ public final class Main {
     static int run(Course course, List<String> args, PrintStream out, PrintStream err) {
         try {
             return new Main(course, out).run(args);
-        } catch (StuckException stuck) {
+        } catch (StuckException | LaunchException stuck) {
             out.flush();
             err.println("learn: " + stuck.getMessage());
             return 2;
         } catch (UncheckedIOException failure) {
             out.flush();
-            err.println("learn: a file operation failed: " + failure.getCause());
+            err.println("learn: " + HeldFiles.explain(failure));
             return 2;
         }
     }

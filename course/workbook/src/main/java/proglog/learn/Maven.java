@@ -1,80 +1,40 @@
 package proglog.learn;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import proglog.launcher.Machine;
 
-/// The repository's Maven wrapper. Immutable.
+/// What the workbook asks of Maven. Immutable.
 ///
 /// @param out where the reader is told which module is being built
 record Maven(Path root, PrintStream out) {
 
-    // [INFO] Building Proglog 3: bytes that survive 0.1.0-SNAPSHOT          [3/4]
-    private static final Pattern MODULE =
-            Pattern.compile("\\[INFO] Building (.+) \\S+ +\\[(\\d+)/(\\d+)]");
-    private static final Pattern OFFLINE =
-            Pattern.compile("Could not transfer|UnknownHost|Failed to fetch|offline mode");
-
-    /// Runs Maven to its end.
+    /// Builds `modules` and what they need.
     ///
     /// @param failure what it means if Maven fails
-    void run(String failure, List<String> arguments) {
-        Path log = root.resolve("target/learn-build.log");
-        try (Turn _ = Turn.toBuild(root, out)) {
-            if (run(arguments, log) == 0) {
-                return;
-            }
-        }
-        throw new StuckException(
-                OFFLINE.matcher(Chapter.read(log)).find()
-                        ? "no network: the first build downloads Maven and the libraries, later"
-                                + " ones need none; the full output is in "
-                                + log
-                        : "%s; Maven's full output is in %s".formatted(failure, log));
+    void build(List<String> modules, String failure) {
+        launcher().build(modules, List.of("-Derrorprone.skip"), failure, log(), this::show);
     }
 
-    private int run(List<String> arguments, Path log) {
-        boolean isWindows = System.getProperty("os.name", "").startsWith("Windows");
-        List<String> command = new ArrayList<>();
-        command.addAll(List.of(root.resolve(isWindows ? "mvnw.cmd" : "mvnw").toString(), "-B"));
-        command.addAll(arguments);
-        try {
-            Files.createDirectories(log.getParent());
-            ProcessBuilder builder =
-                    new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
-            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-            if (!arguments.contains("package")) { // it runs for seconds: C2 would not pay
-                builder.environment().putIfAbsent("MAVEN_OPTS", "-XX:TieredStopAtLevel=1");
-            }
-            Process maven = builder.start();
-            try (BufferedReader said = maven.inputReader(StandardCharsets.UTF_8);
-                    Writer noted = Files.newBufferedWriter(log)) {
-                for (String line = said.readLine(); line != null; line = said.readLine()) {
-                    noted.write(line + "\n");
-                    Matcher module = MODULE.matcher(line);
-                    if (module.matches()) {
-                        out.printf(
-                                "  %s of %s: %s%n",
-                                module.group(2), module.group(3), module.group(1));
-                    }
-                }
-            }
-            return maven.waitFor();
-        } catch (IOException e) {
-            throw new StuckException("cannot start %s: %s".formatted(command.getFirst(), e), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StuckException("interrupted while building", e);
-        }
+    /// Runs Maven to its end.
+    void run(String failure, List<String> arguments) {
+        launcher().run(arguments, failure, log(), this::show);
+    }
+
+    private proglog.launcher.Maven launcher() {
+        return new proglog.launcher.Maven(Machine.here(), root, out);
+    }
+
+    private Path log() {
+        return root.resolve("target").resolve("learn-build.log");
+    }
+
+    private void show(proglog.launcher.Maven.Progress progress) {
+        out.println("  " + progress);
     }
 
     /// The files of these `<dependency>` elements and of what they need, in the versions of the

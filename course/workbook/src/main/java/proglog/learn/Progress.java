@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
+import proglog.launcher.Turn;
 
 /// What `./learn` remembers from one command to the next, in a file. For one thread only.
 final class Progress {

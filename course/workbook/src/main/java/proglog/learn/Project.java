@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import proglog.launcher.HeldFiles;
 
 /// The reader's own Maven project, and how far its stages are. For one thread only.
 record Project(Workbook workbook, Path folder) {

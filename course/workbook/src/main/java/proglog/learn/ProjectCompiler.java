@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import proglog.launcher.Turn;
 
 /// Compiles a reader's project without Maven, so that a check answers in seconds. For one thread
 /// only.

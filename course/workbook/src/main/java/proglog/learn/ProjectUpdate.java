@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import proglog.launcher.Turn;
 
 /// Adds to a reader's project the files that it lacks, for its road, for a side trip, or for stages
 /// that are newer than the project. It changes no line that the reader wrote, and what was green

@@ -1,19 +1,16 @@
 package proglog.learn;
 
-import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import proglog.launcher.Jvm;
+import proglog.launcher.Machine;
 
 /// `./learn run 3`: the `Main` of a chapter's package, in the project's folder.
-///
-/// The shell script runs the program in its own place, so that `kill -9` reaches the program. For
-/// that it names a file in `PROGLOG_RUN`, and gets the folder and Java's arguments there.
 record RunCommand(Project project, PrintStream out) {
 
     int run(Chapter chapter, List<String> arguments) {
@@ -53,16 +50,12 @@ record RunCommand(Project project, PrintStream out) {
         java.addAll(new Programs(project).of(chapter, folder, arguments));
         java.addAll(arguments);
         out.flush();
-        try {
-            String handedOver = System.getenv("PROGLOG_RUN");
-            if (handedOver == null) {
-                return start(java);
-            }
-            Files.writeString(Path.of(handedOver), "# " + project.folder() + "\n" + quoted(java));
-            return 0;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Machine machine = Machine.here();
+        return Jvm.of(machine, project.root())
+                .plan()
+                .and(java)
+                .in(project.folder())
+                .finish(machine, arguments);
     }
 
     // For `proglog.course.layers`: what the reader has finished up to this chapter, and the
@@ -81,35 +74,5 @@ record RunCommand(Project project, PrintStream out) {
         String named = System.getenv().getOrDefault("PROGLOG_CERTS", "");
         Path certs = project.root().resolve(named.isEmpty() ? "certs" : named);
         return List.of("-Dproglog.course.finished=" + finished, "-Dproglog.course.certs=" + certs);
-    }
-
-    // As in an argument file of `java`.
-    private static String quoted(List<String> words) {
-        return words.stream()
-                .map(word -> word.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n"))
-                .map(word -> "\"" + word + "\"\n")
-                .collect(Collectors.joining());
-    }
-
-    private int start(List<String> java) throws IOException {
-        Path words =
-                Files.writeString(
-                        Files.createTempFile(project.scratch(), "run.", ""), quoted(java));
-        words.toFile().deleteOnExit();
-        Process program =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "@" + project.root().resolve("tools/launcher/jvm.flags"),
-                                "@" + words)
-                        .directory(project.folder().toFile())
-                        .inheritIO()
-                        .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(program::destroy));
-        try {
-            return program.waitFor();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StuckException("interrupted", e);
-        }
     }
 }

@@ -203,13 +203,16 @@ final class ChecksTest {
     @Test
     void saysThatTheFirstBuildNeedsTheNetwork() throws IOException {
         Files.delete(root.resolve("ch03-toy/target/built"));
-        Path maven = toy.write("mvnw", "#!/bin/sh\necho Could not transfer artifact; exit 1\n");
-        toy.write("mvnw.cmd", "@echo Could not transfer artifact\r\n@exit /b 1\r\n");
+        Path maven =
+                toy.write(
+                        "mvnw", "#!/bin/sh\necho '[ERROR]' Could not transfer artifact; exit 1\n");
+        toy.write("mvnw.cmd", "@echo [ERROR] Could not transfer artifact\r\n@exit /b 1\r\n");
         assertThat(maven.toFile().setExecutable(true)).isTrue();
 
         assertThat(toy.learn("check", "3.1"))
                 .contains("building the reference of ch03-toy again")
-                .contains("learn: no network: the first build downloads Maven and the libraries");
+                .contains("learn: the reference does not build; everything Maven said is in ")
+                .contains("[ERROR] Could not transfer artifact", "The first build downloads Maven");
     }
 
     @Test

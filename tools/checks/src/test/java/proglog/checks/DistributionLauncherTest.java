@@ -35,6 +35,9 @@ final class DistributionLauncherTest {
         Files.createDirectories(home.resolve("lib"));
         Files.copy(real.resolve("ch10-deploy/distribution/proglog"), home.resolve("bin/proglog"));
         Files.copy(real.resolve("tools/launcher/launcher.sh"), home.resolve("lib/launcher.sh"));
+        Files.copy(
+                real.resolve("tools/launcher/launcher.flags"), home.resolve("lib/launcher.flags"));
+        PageFolder.copy(ToolFolder.launcherClasses(), home.resolve("lib/launcher"));
         Files.writeString(home.resolve("usage.txt"), "how to use it\n");
         Files.writeString(home.resolve("version"), "1.2.3\n");
         for (String jar : List.of("another.jar", "ch01-http-log.jar")) {
@@ -85,10 +88,9 @@ final class DistributionLauncherTest {
 
     @Test
     void startsFromACacheThatItMadeOnce() throws Exception {
-        ToolFolder.program(
-                java.resolve("bin/java"),
+        ToolFolder.java(
+                java,
                 """
-                #!/bin/sh
                 for word in "$@"; do
                     echo "<$word>"
                     case $word in -XX:AOTCacheOutput=*) touch "${word#*=}" ;; esac

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -23,14 +24,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `./proglog` in a tree of its own, with a Maven and JDKs that only say how they were called.
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the workflow tries proglog.cmd there")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "WindowsLauncherTest is for proglog.cmd")
 final class LauncherTest {
 
     private static final String MAVEN =
             """
             #!/bin/sh
             echo "maven $*"
-            case $* in *package) echo '[INFO] Building a module   [1/2]' ;; esac
+            case $* in *package) echo '[INFO] Building a module 1.0   [1/2]' ;; esac
             echo "$* $JAVA_HOME" >> maven-calls
             [ ! -f broken ] || { echo '[ERROR] it is broken'; exit 1; }
             mkdir -p ch03-storage/target && touch ch03-storage/target/built
@@ -46,9 +47,11 @@ final class LauncherTest {
         tree = Files.createDirectories(folder.resolve("a tree")).toRealPath();
         Files.copy(real.resolve("proglog"), tree.resolve("proglog"));
         Files.createDirectories(tree.resolve("tools/launcher"));
-        for (String file : List.of("tools/launcher/launcher.sh", "tools/launcher/usage.txt")) {
-            Files.copy(real.resolve(file), tree.resolve(file));
+        for (String file : List.of("launcher.sh", "launcher.flags", "usage.txt")) {
+            Files.copy(real.resolve("tools/launcher", file), tree.resolve("tools/launcher", file));
         }
+        PageFolder.copy(ToolFolder.launcherClasses(), tree.resolve("target/launcher"));
+        Files.createFile(tree.resolve("target/launcher/compiled"));
         Files.copy(real.resolve("pom.xml"), tree.resolve("pom.xml"));
         Files.createDirectories(tree.resolve("ch03-storage/src/main/java"));
         program(tree.resolve("mvnw"), MAVEN);
@@ -57,8 +60,7 @@ final class LauncherTest {
 
     @Test
     void helpNamesEveryCommandItKnows() throws IOException, InterruptedException {
-        String script = Files.readString(tree.resolve("proglog"));
-        String commands = script.replaceFirst("(?s).*\\ncommands='([^']*)'.*", "$1");
+        String commands = proglog(withJdk(), "?").printed().strip().replaceFirst(".*One of: ", "");
 
         Outcome help = proglog(Map.of(), "help");
 
@@ -71,7 +73,7 @@ final class LauncherTest {
     @ParameterizedTest
     @ValueSource(strings = {"run", "example", "bench", "docs", "book", "install"})
     void explainsWhatHasNoOptionsOfItsOwn(String command) throws IOException, InterruptedException {
-        Outcome help = proglog(Map.of(), command, "--help");
+        Outcome help = proglog(withJdk(), command, "--help");
 
         assertThat(help.exitCode()).isZero();
         assertThat(help.printed()).startsWith("Usage: ./proglog <command>");
@@ -86,34 +88,71 @@ final class LauncherTest {
     })
     void listsWhatItKnowsAfterAnUnknownWord(String said, String answer)
             throws IOException, InterruptedException {
-        Outcome outcome = proglog(Map.of(), said.split(" "));
+        Outcome outcome = proglog(withJdk(), said.split(" "));
 
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.printed()).startsWith("proglog: " + answer).hasLineCount(1);
     }
 
     @Test
-    void waitsForAnotherBuild() throws IOException, InterruptedException {
-        // The other build ends during the first pause.
-        Path turns = Files.createDirectories(tree.resolve("target/turns/build"));
-        Path claim = Files.createFile(turns.resolve(ProcessHandle.current().pid() + "-1"));
-        Path bin = Files.createDirectory(folder.resolve("quick"));
-        program(bin.resolve("sleep"), "#!/bin/sh\nrm '%s'\n".formatted(claim));
+    @Tag("long")
+    void compilesItselfAtItsFirstUseAndAfterAChange() throws IOException, InterruptedException {
+        String sources = "tools/launcher/src/main/java";
+        PageFolder.copy(Repository.enclosing().root().resolve(sources), tree.resolve(sources));
+        Files.delete(tree.resolve("target/launcher/compiled"));
+        assertThat(proglog(withJdk(), "version").printed()).endsWith("JDK 25.0.1\n");
 
-        Outcome outcome =
-                proglog(
-                        Map.of(
-                                "JAVA_HOME",
-                                jdk.toString(),
-                                "PATH",
-                                bin + ":" + System.getenv("PATH")),
-                        "run",
-                        "ch03");
+        Path commands = tree.resolve(sources, "proglog/launcher/Commands.java");
+        Files.writeString(commands, Files.readString(commands).replace("\"JDK ", "\"Kit "));
+        assertThat(proglog(withJdk(), "version").printed()).endsWith("Kit 25.0.1\n");
 
-        assertThat(outcome.printed())
-                .startsWith("waiting for another build")
-                .contains("proglog.storage.Main");
-        assertThat(turns).isEmptyDirectory();
+        Files.writeString(commands, "no Java");
+        assertThat(proglog(withJdk(), "version").exitCode()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "produce", "run ch03"})
+    void linksNoLambdaBeforeACommandThatIsBuilt(String command)
+            throws IOException, InterruptedException {
+        Path target = Files.createDirectories(tree.resolve("ch10-deploy/target"));
+        Files.createFile(target.resolve("ch10-deploy-1.jar"));
+        Files.createFile(
+                Files.createDirectories(tree.resolve("ch03-storage/target")).resolve("built"));
+        Files.createFile(target.resolve("built"));
+        Files.writeString(
+                tree.resolve("tools/launcher/launcher.flags"), "-Xlog:class+load:file=loaded");
+
+        assertThat(proglog(withJdk(), command.split(" ")).exitCode()).isEqualTo(7);
+
+        assertThat(tree.resolve("loaded"))
+                .content()
+                .contains("proglog.launcher.Plan")
+                .doesNotContainPattern("proglog\\S*Lambda|java.util.regex|java.util.stream");
+    }
+
+    @Test
+    void passesOnEvenArgumentsThatAreNoText() throws IOException, InterruptedException {
+        ToolFolder.java(jdk, "for last; do :; done; [ \"$last\" = \"$(printf 'a\\377\\n.')\" ]");
+        String typed = "./proglog run ch03 \"$(printf 'a\\377\\n.')\"";
+
+        assertThat(Outcome.of(tree, withJdk(), List.of("sh", "-c", typed)).exitCode()).isZero();
+    }
+
+    @Test
+    void leavesTheProgramTheScriptsProcessAndInput() throws IOException, InterruptedException {
+        ToolFolder.java(jdk, "read -r script; [ $$ = $script ]");
+        String typed = "exec ./proglog run ch03 <<END\n$$\nEND";
+
+        assertThat(Outcome.of(tree, withJdk(), List.of("sh", "-c", typed)).exitCode()).isZero();
+    }
+
+    @Test
+    void keepsTheUsersOptionsForTheProgram() throws IOException, InterruptedException {
+        ToolFolder.java(jdk, "echo \"$JDK_JAVA_OPTIONS\"");
+        Map<String, String> environment = new HashMap<>(withJdk());
+        environment.put("JDK_JAVA_OPTIONS", "-XX:+UseZGC"); // the launcher has another collector
+
+        assertThat(proglog(environment, "run", "ch03")).isEqualTo(new Outcome(0, "-XX:+UseZGC\n"));
     }
 
     @Test
@@ -206,24 +245,6 @@ final class LauncherTest {
     }
 
     @Test
-    void installsTheClientLibrary() throws IOException, InterruptedException {
-        program(
-                Files.createDirectories(tree.resolve("ch10-deploy")).resolve("repository"),
-                "#!/bin/sh\necho \"copies to $1\"");
-
-        assertThat(proglog(withJdk(), "install", "--to", "a folder").printed())
-                .contains("copies to %s/a folder\n".formatted(tree))
-                .endsWith("0.1.0-SNAPSHOT, are in %s/a folder\n".formatted(tree));
-        assertThat(mavenCalls())
-                .singleElement()
-                .asString()
-                .contains("-pl ch10-deploy/test-kit,tools/bom -am package");
-        assertThat(proglog(withJdk(), "install").printed())
-                .containsPattern("copies to maven .*settings.localRepository");
-        assertThat(proglog(withJdk(), "install", "here").exitCode()).isEqualTo(2);
-    }
-
-    @Test
     void looksIntoTheGivenFolders() throws IOException, InterruptedException {
         Map<String, String> environment =
                 Map.of("PROGLOG_JDKS", "/nowhere:%s:%s".formatted(jdk("old", "21"), jdk));
@@ -238,8 +259,8 @@ final class LauncherTest {
 
         assertThat(outcome.exitCode()).isEqualTo(7);
         assertThat(outcome.printed().lines())
+                .startsWith("<@%s/tools/launcher/jvm.flags>".formatted(tree))
                 .endsWith(
-                        "<@%s/tools/launcher/jvm.flags>".formatted(tree),
                         "<-cp>",
                         "<%1$s/ch03-storage/target/classes:%1$s/ch03-storage/target/lib/*>"
                                 .formatted(tree),
@@ -250,8 +271,9 @@ final class LauncherTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void hasNativeMemoryInTwoPlacesUnlessToldOtherwise() throws IOException, InterruptedException {
-        program(jdk.resolve("bin/java"), "#!/bin/sh\necho \"places: $MALLOC_ARENA_MAX\"\n");
+        ToolFolder.java(jdk, "echo \"places: $MALLOC_ARENA_MAX\"");
         Map<String, String> environment = new HashMap<>(withJdk());
 
         assertThat(proglog(environment, "run", "ch03").printed()).endsWith("places: 2\n");
@@ -268,43 +290,6 @@ final class LauncherTest {
 
         assertThat(outcome.printed())
                 .contains("<-cp>\n</mine/ch03:%s/ch03-storage/target/classes:".formatted(tree));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "run ch01,<proglog.http.Main>",
-        "run ch04,<proglog.grpc.Main>",
-        "run ch05,<proglog.security.Main>",
-        "run ch06,<proglog.observability.Main>",
-        "run ch07,<proglog.discovery.Main>",
-        "run ch08,<proglog.consensus.Main>",
-        "run ch09,<proglog.loadbalance.Main>",
-        "example one-value,<proglog.examples.onevalue.Main>",
-        "example graft,<proglog.examples.graft.Main>",
-        "example kv,<proglog.examples.kv.Main>",
-        "certs,<proglog.security.CertsCommand>",
-        "produce,<proglog.security.SecureLogClient>\\n<produce>",
-        "consume,<proglog.security.SecureLogClient>\\n<consume>",
-        "bench storage,<proglog.bench.storage.StorageBench>",
-        "bench rpc,<proglog.bench.rpc.RpcBench>",
-        "bench cluster,<proglog.bench.cluster.ClusterBench>",
-        "bench jmh,<org.openjdk.jmh.Main>",
-        "simulate,<proglog.raft.sim.Main>",
-        "torture,<proglog.torture.Main>",
-        "up,<proglog.cli.Main>\\n<up>",
-        "kill,<proglog.cli.Main>\\n<kill>",
-        "status,<proglog.cli.Main>\\n<status>",
-        "serve,<proglog.cli.Main>\\n<serve>",
-        "acl,<proglog.cli.Main>\\n<acl>",
-        "produce --addr=proglog:///a,<proglog.cli.Main>\\n<produce>\\n<--addr=proglog:///a>",
-        "produce --addr proglog:///a,<proglog.cli.Main>\\n<produce>\\n<--addr>\\n<proglog:///a>"
-    })
-    void startsWhatACommandNames(String command, String main)
-            throws IOException, InterruptedException {
-        Outcome outcome = proglog(withJdk(), (command + " --option").split(" "));
-
-        assertThat(outcome.exitCode()).isEqualTo(7);
-        assertThat(outcome.printed()).endsWith(main.replace("\\n", "\n") + "\n<--option>\n");
     }
 
     @Test
@@ -324,12 +309,20 @@ final class LauncherTest {
     @CsvSource({"C,C.UTF-8", "POSIX,C.UTF-8", "'',C.UTF-8", "fa_IR.UTF-8,fa_IR.UTF-8"})
     void letsJavaReadEveryFileName(String language, String given)
             throws IOException, InterruptedException {
-        program(jdk.resolve("bin/java"), "#!/bin/sh\necho \"language: $LC_ALL\"\n");
+        ToolFolder.java(jdk, "echo \"language: $LC_ALL\"");
         Map<String, String> environment = new HashMap<>(withJdk());
         environment.putAll(Map.of("LC_ALL", language, "LC_CTYPE", "", "LANG", ""));
 
         assertThat(proglog(environment, "run", "ch03").printed())
                 .endsWith("language: %s\n".formatted(given));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--addr=proglog:///a", "--addr proglog:///a", "--topic=a"})
+    void buildsChapter10ForACallAboutACluster(String option)
+            throws IOException, InterruptedException {
+        assertThat(proglog(withJdk(), ("produce " + option).split(" ")).printed())
+                .contains("<proglog.cli.Main>\n<produce>\n");
     }
 
     @Test
@@ -385,11 +378,11 @@ final class LauncherTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', true", "' M ch03-storage/A.java', false"})
-    void leavesErrorProneOutUnlessJavaHasChanged(String status, boolean isLeftOut)
+    @CsvSource({"A.txt, true", "A.java, false"})
+    void leavesErrorProneOutUnlessJavaHasChanged(String file, boolean isLeftOut)
             throws IOException, InterruptedException {
-        Files.createDirectory(tree.resolve(".git"));
-        program(Path.of(pathWithoutJava(), "git"), "#!/bin/sh\necho '%s'\n".formatted(status));
+        Outcome.of(tree, Map.of(), List.of("git", "init"));
+        Files.createFile(tree.resolve(file));
 
         proglog(withJdk(), "run", "ch03");
 
@@ -498,7 +491,7 @@ final class LauncherTest {
         assertThat(outcome.exitCode()).isEqualTo(4);
         assertThat(outcome.printed())
                 .isEqualTo(
-                        "proglog: the build failed; everything it said is in %s\n[ERROR] it is broken\n"
+                        "proglog: the build failed; everything Maven said is in %s\n[ERROR] it is broken\n"
                                 .formatted(log));
         assertThat(log).content().startsWith("maven -B -DskipTests");
     }
@@ -518,11 +511,11 @@ final class LauncherTest {
         assertThat(outcome.printed())
                 .contains(
                         "building ch10-deploy; the first time",
-                        "\r\033[Kbuilding a module [1/2] ...")
+                        "\r\033[Kbuilding 1 of 2: a module ...")
                 .endsWith("<proglog.cli.Main>\r\n<up>\r\n");
         assertThat(tree.resolve("target/build.log"))
                 .content()
-                .contains("Building a module   [1/2]");
+                .contains("Building a module 1.0   [1/2]");
     }
 
     private Outcome proglog(Map<String, String> environment, String... arguments)
@@ -545,24 +538,8 @@ final class LauncherTest {
 
     // The tools of the script and nothing else.
     private String pathWithoutJava() throws IOException {
-        String path =
-                new ToolFolder(folder)
-                        .path(
-                                "sh",
-                                "awk",
-                                "cat",
-                                "dirname",
-                                "find",
-                                "grep",
-                                "head",
-                                "mkdir",
-                                "readlink",
-                                "rm",
-                                "sed",
-                                "touch",
-                                "tr");
-        program(Path.of(path, "unzip"), "#!/bin/sh\n");
-        return path;
+        return new ToolFolder(folder)
+                .path("sh cat git grep mkdir readlink sed touch tr".split(" "));
     }
 
     private Path jdk(String name, String version) throws IOException {

@@ -32,8 +32,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 final class PageCommandsTest {
 
-    // Made once, for all pages: the compiled workbook, and the ahead-of-time cache.
-    private static final List<String> SHARED = List.of("target/learn", "target/proglog.aot");
+    // Made once, for all pages: the compiled launcher and workbook, and the ahead-of-time cache.
+    private static final List<String> SHARED =
+            List.of("target/launcher", "target/learn", "target/proglog.aot");
 
     private static final String PROJECT = "learner/my-proglog";
     private static final String FULL_ROAD = "This chapter is on the full road";

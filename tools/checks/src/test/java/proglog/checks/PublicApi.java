@@ -29,7 +29,16 @@ record PublicApi(SequencedMap<String, Set<String>> byType) {
 
     // The packages of the modules that are not published.
     private static final Set<String> NO_API =
-            Set.of("bench", "checks", "course", "exam", "learn", "suite", "torture", "examples");
+            Set.of(
+                    "bench",
+                    "checks",
+                    "course",
+                    "exam",
+                    "launcher",
+                    "learn",
+                    "suite",
+                    "torture",
+                    "examples");
 
     private static final Set<String> OF_EVERY_OBJECT =
             Set.of("java.lang.Object", "java.lang.Record", "equals", "hashCode", "toString");

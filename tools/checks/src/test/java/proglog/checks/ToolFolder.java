@@ -14,8 +14,8 @@ record ToolFolder(Path folder) {
     private static final String JAVA =
             """
             #!/bin/sh
-            for word in "$@"; do echo "<$word>"; done
-            exit 7
+            case $* in *proglog.launcher.* | */Boot.java*) exec '%s/bin/java' "$@" ;; esac
+            %s
             """;
 
     /// A folder for `PATH` with these programs of the system and nothing else.
@@ -44,9 +44,19 @@ record ToolFolder(Path folder) {
         Path home = folder.resolve(name);
         Files.createDirectories(home.resolve("bin"));
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"%s\"\n".formatted(version));
-        program(home.resolve("bin/javac"), JAVA);
-        program(home.resolve("bin/java"), JAVA);
+        program(home.resolve("bin/javac"), "#!/bin/sh\n");
+        java(home, "for word in \"$@\"; do echo \"<$word>\"; done; exit 7");
         return home;
+    }
+
+    /// Makes the `java` of `jdk` run `commands` in place of any program but the launcher.
+    static void java(Path jdk, String commands) throws IOException {
+        program(jdk.resolve("bin/java"), JAVA.formatted(System.getProperty("java.home"), commands));
+    }
+
+    /// The launcher's classes, as Maven has compiled them.
+    static Path launcherClasses() {
+        return Repository.enclosing().root().resolve("tools/launcher/target/classes");
     }
 
     static void program(Path file, String text) throws IOException {

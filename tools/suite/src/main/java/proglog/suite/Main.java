@@ -36,7 +36,8 @@ final class Main {
             return 2;
         }
         Path file = root.resolve("target/test-times.tsv");
-        Reporter reporter = new Reporter(out, System.getenv("PROGLOG_TERMINALS") != null, tests);
+        boolean isTerminal = System.getenv().getOrDefault("PROGLOG_TERMINALS", "").contains("1");
+        Reporter reporter = new Reporter(out, isTerminal, tests);
         for (Stage stage : Stage.of(tests, options.jobs())) {
             // A slow test may instrument its JVM, as Lincheck does.
             Function<Module, Host> hosts =

@@ -1,4 +1,4 @@
-package proglog.learn;
+package proglog.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

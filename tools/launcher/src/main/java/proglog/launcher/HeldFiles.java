@@ -1,35 +1,30 @@
-package proglog.learn;
+package proglog.launcher;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /// Renames and deletes files that another program may hold open for a moment: a virus scanner, an
-/// editor, or a second `./learn`. Windows rejects the call meanwhile, so it is retried.
-final class HeldFiles {
+/// editor, or a second command. Windows rejects the call meanwhile, so it is retried.
+public final class HeldFiles {
 
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     /// The system has rejected a change of a file until patience was at an end.
-    static final class StillHeldException extends IOException {
+    public static final class StillHeldException extends IOException {
 
         StillHeldException(Path file, FileSystemException cause) {
             super(
-                    "cannot change %s; check its permissions, and close the programs that have it open"
-                            .formatted(file),
+                    "cannot change %s (%s); check its permissions, and close the programs that have it open"
+                            .formatted(file, cause),
                     cause);
-        }
-
-        @Override
-        @SuppressWarnings(
-                "OverrideThrowableToString") // a reader sees this text, and needs no class name
-        public String toString() {
-            return "%s (%s)".formatted(getMessage(), getCause());
         }
     }
 
@@ -39,13 +34,39 @@ final class HeldFiles {
 
     private HeldFiles() {}
 
+    /// One line for the user about a file operation that has failed.
+    public static String explain(UncheckedIOException failure) {
+        return "a file operation failed: "
+                + (failure.getCause() instanceof StillHeldException held
+                        ? held.getMessage()
+                        : failure.getCause());
+    }
+
+    /// An unused name beside `file`. The JDK's temporary names need a `SecureRandom`, which on
+    /// Windows first asks every network interface.
+    static Path draftOf(Path file) {
+        return Path.of(file + "." + ProcessHandle.current().pid() + "." + System.nanoTime());
+    }
+
     /// Renames atomically, and replaces a file that has that name.
-    static void rename(Path source, Path target) throws IOException {
+    public static void rename(Path source, Path target) throws IOException {
         retry(target, PATIENCE, () -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE));
     }
 
-    static void delete(Path file) throws IOException {
+    /// Deletes a file, or an empty directory.
+    public static void delete(Path file) throws IOException {
         retry(file, PATIENCE, () -> Files.delete(file));
+    }
+
+    /// Deletes `tree` with all that is in it, if it exists.
+    static void deleteTree(Path tree) throws IOException {
+        if (Files.exists(tree)) {
+            try (Stream<Path> files = Files.walk(tree)) {
+                for (Path file : files.toList().reversed()) {
+                    delete(file);
+                }
+            }
+        }
     }
 
     static void retry(Path file, Duration patience, Change change) throws IOException {
@@ -63,9 +84,8 @@ final class HeldFiles {
             }
             try {
                 Thread.sleep(PAUSE);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new StuckException("interrupted while waiting for " + file, e);
+            } catch (InterruptedException _) {
+                throw LaunchException.interrupted();
             }
         }
     }

@@ -1,0 +1,64 @@
+package proglog.launcher;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/// What a node and a command of chapter 10 need, parsed and linked already: Java's ahead-of-time
+/// cache. A command takes two thirds of the time with it. It is optional, and valid only for jars
+/// in the same order and with the same modification times.
+record AotCache(Jvm jvm, Path file) {
+
+    /// No warning if the cache does not match.
+    static final String QUIET = "-Xlog:aot=off,cds=off:stderr";
+
+    private static final Duration LONGEST = Duration.ofMinutes(5);
+
+    /// Makes the cache for `command`, unless the machine is one of CI, which builds only once. A
+    /// node is started, used and stopped. That the cache cannot be made is no failure.
+    void make(String classPath, String command) {
+        Machine machine = jvm.machine();
+        if (machine.variable("CI").isPresent()) {
+            return;
+        }
+        if (machine.isTerminal(2)) {
+            machine.err().print("making the ahead-of-time cache, once ...");
+        } else if (command.equals("dev")) { // an IDE or a script waits for its first line
+            machine.err().println("proglog: making the ahead-of-time cache, once");
+        }
+        try {
+            train(classPath);
+        } catch (IOException _) {
+            // The command only takes longer without the cache.
+        } catch (InterruptedException _) {
+            throw LaunchException.interrupted();
+        }
+        if (machine.isTerminal(2)) {
+            machine.err().print(Maven.CLEAR_LINE);
+        }
+    }
+
+    // Classes are linked only when they are used, because a command needs a fifth of a node's.
+    private void train(String classPath) throws IOException, InterruptedException {
+        Path folder = Files.createDirectories(file.resolveSibling(""));
+        Path draft = Path.of(file + ".new");
+        Process training =
+                jvm.plan()
+                        .and(List.of("-Xmx512m", "-XX:-AOTClassLinking"))
+                        .and(List.of("-XX:AOTCacheOutput=" + draft, "-cp", classPath))
+                        .and(List.of("proglog.cli.Rehearsal"))
+                        .in(folder)
+                        .builder(jvm.machine())
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve("aot-training.log").toFile())
+                        .start();
+        training.getOutputStream().close();
+        if (!training.waitFor(LONGEST)) {
+            training.destroyForcibly();
+        } else if (training.exitValue() == 0) {
+            HeldFiles.rename(draft, file);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package proglog.launcher;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+
+/// Runs `proglog` or `learn` of a checkout, and compiles that program first if its sources are new.
+///
+/// At a program's first use, the script has Java run this file as a source.
+final class Boot {
+
+    private static final String LAUNCHER = "tools/launcher/src/main/java";
+    private static final String WORKBOOK = "course/workbook/src/main/java";
+    private static final int NOT_BUILT = 4;
+
+    private final Path root;
+    private final String name;
+    private final List<String> sources;
+    private final Path classes;
+
+    private Boot(Path root, String name, List<String> sources) {
+        this.root = root;
+        this.name = name;
+        this.sources = sources;
+        this.classes = root.resolve("target").resolve(name);
+    }
+
+    /// Takes `launcher` or `learn`, and then the user's arguments.
+    public static void main(String[] args) throws Throwable {
+        Path root = Path.of(System.getenv("PROGLOG_HOME"));
+        List<String> sources =
+                args[0].equals("learn") ? List.of(WORKBOOK, LAUNCHER) : List.of(LAUNCHER);
+        new Boot(root, args[0], sources).run(Arrays.copyOfRange(args, 1, args.length));
+    }
+
+    private void run(String[] arguments) throws Throwable {
+        ClassLoader loader = Boot.class.getClassLoader();
+        boolean isStale = isStale();
+        if (isStale) {
+            compileOrExit();
+        }
+        if (isStale || !loader.equals(ClassLoader.getSystemClassLoader())) {
+            URL[] fresh = {classes.toUri().toURL()};
+            loader = new URLClassLoader(fresh, ClassLoader.getPlatformClassLoader());
+        }
+        Method main =
+                loader.loadClass("proglog." + name + ".Main").getMethod("main", String[].class);
+        try {
+            main.invoke(null, (Object) arguments);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getCause() == null ? thrown : thrown.getCause();
+        }
+    }
+
+    private boolean isStale() {
+        long compiled = classes.resolve("compiled").toFile().lastModified();
+        for (String folder : sources) {
+            if (newest(root.resolve(folder).toFile()) > compiled) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// When `file`, or anything below it, was last changed; 0 if there is no such file. Hidden
+    /// files, which editors and the Finder write, do not count.
+    static long newest(File file) {
+        long newest = file.lastModified();
+        String path = file.getPath();
+        String[] names = path.endsWith(".java") || path.endsWith(".class") ? null : file.list();
+        for (int i = 0; names != null && i < names.length; i++) {
+            if (!names[i].startsWith(".")) {
+                newest = Math.max(newest, newest(new File(file, names[i])));
+            }
+        }
+        return newest;
+    }
+
+    private void compileOrExit() {
+        try {
+            if (compile()) {
+                return;
+            }
+            System.err.println("proglog: the sources in " + sources.getFirst() + " do not compile");
+        } catch (IOException failure) {
+            System.err.printf(
+                    "proglog: cannot write to %s (%s); use a checkout that is your own%n",
+                    classes, failure);
+        }
+        System.exit(NOT_BUILT);
+    }
+
+    // Compiled aside and moved file by file, so that a command beside this one misses no class.
+    private boolean compile() throws IOException {
+        Files.createDirectories(classes);
+        Path draft = Files.createDirectory(HeldFiles.draftOf(classes));
+        Path stamp = Files.createFile(draft.resolve("compiled"));
+        // A source from the future, after a copy or a step of the clock, is compiled only once.
+        long begin = stamp.toFile().lastModified();
+        for (String folder : sources) {
+            begin = Math.max(begin, newest(root.resolve(folder).toFile()));
+        }
+        Files.setLastModifiedTime(stamp, FileTime.fromMillis(begin));
+        try {
+            if (!javac(draft)) {
+                return false;
+            }
+            install(draft);
+            HeldFiles.rename(stamp, classes.resolve("compiled"));
+            return true;
+        } finally {
+            HeldFiles.deleteTree(draft);
+        }
+    }
+
+    private void install(Path draft) throws IOException {
+        try (Stream<Path> files = Files.walk(draft)) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".class")).toList()) {
+                Path place = classes.resolve(draft.relativize(file));
+                Files.createDirectories(place.resolveSibling(""));
+                HeldFiles.rename(file, place);
+            }
+        }
+    }
+
+    private boolean javac(Path draft) {
+        List<String> folders = sources.stream().map(one -> root.resolve(one).toString()).toList();
+        return ToolProvider.findFirst("javac")
+                        .orElseThrow()
+                        .run(
+                                System.err,
+                                System.err,
+                                "-nowarn",
+                                "-proc:none",
+                                "-XDstringConcat=inline", // the default takes 20 ms to link
+                                "-d",
+                                draft.toString(),
+                                "-cp",
+                                draft.toString(),
+                                "-sourcepath",
+                                String.join(File.pathSeparator, folders),
+                                root.resolve(LAUNCHER, "proglog/launcher/Boot.java").toString(),
+                                Path.of(folders.getFirst(), "proglog", name, "Main.java")
+                                        .toString())
+                == 0;
+    }
+}
