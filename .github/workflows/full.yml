@@ -39,6 +39,7 @@ jobs:
           - course-exam
           - pages
           - page-commands
+          - laptop
           - course-kubernetes
     runs-on: ubuntu-latest
     timeout-minutes: 240 # more than the backstop of the longest test, which names the test
