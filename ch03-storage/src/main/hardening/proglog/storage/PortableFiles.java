@@ -7,6 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import proglog.Deadline;
 
 /// Renames and deletes files in a way that works on every system. It syncs nothing: see
@@ -17,7 +18,7 @@ import proglog.Deadline;
 /// closes it first**, and its readers wait and read again. In tests, [OpenFiles] rejects the same.
 ///
 /// A virus scanner, or a reader in another process, may still have the file open for a moment. So a
-/// rejected rename is retried for five seconds.
+/// rejected rename or deletion is retried for five seconds.
 public final class PortableFiles {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -85,9 +86,11 @@ public final class PortableFiles {
         return !isOntoDirectory && Files.isWritable(file.resolveSibling(""));
     }
 
-    /// Like [Files#deleteIfExists]. This process must have unmapped the file.
+    /// Like [Files#deleteIfExists], and retries. This process must have unmapped the file.
     static boolean delete(Path file) throws IOException {
         OpenFiles.requireUnmapped(file);
-        return Files.deleteIfExists(file);
+        AtomicBoolean existed = new AtomicBoolean();
+        retry(() -> existed.set(Files.deleteIfExists(file)));
+        return existed.get();
     }
 }

@@ -9,7 +9,8 @@ import proglog.LogUnavailableException;
 /// Whether a log may be written to, and the syncs and changes that decide it. Thread-safe.
 ///
 /// After a failed sync it is unknown what is on the disk, and after a failed change how much of it
-/// was done. So the log rejects all writes until it is opened again. It can still be read.
+/// was done. So the log rejects all writes until it is opened again. It can still be read, except
+/// for the segments that a failed [Truncation] has closed.
 final class WriteState {
 
     private static final Logger logger = LoggerFactory.getLogger(WriteState.class);
