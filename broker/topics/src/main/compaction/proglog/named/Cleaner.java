@@ -136,6 +136,8 @@ final class Cleaner {
         } catch (OffsetOutOfRangeException
                 | CancellationException _) { // retention, a snapshot or new settings came between
             return false;
+        } catch (NotReplacedException failure) {
+            throw failure.reason;
         } catch (IOException | LogUnavailableException failure) {
             if (engine.compacted().equals(store)) {
                 throw failure;
@@ -309,7 +311,7 @@ final class Cleaner {
                                     checked)
                             .writeTo(file, slots);
             checked.run();
-            boolean isReplaced = engine.replace(part.map(CompactedPart::store), file);
+            boolean isReplaced = replace(part, file);
             logger.debug("partition '{}': {} records are left of {}", name, count, offsets);
             return isReplaced;
         } finally {
@@ -319,6 +321,25 @@ final class Cleaner {
 
     CompactedRetention retention() {
         return retention;
+    }
+
+    private boolean replace(Optional<CompactedPart> part, Path file) throws NotReplacedException {
+        try {
+            return engine.replace(part.map(CompactedPart::store), file);
+        } catch (IOException failure) {
+            throw new NotReplacedException(failure);
+        }
+    }
+
+    // After a failed rename the engine opens the old part again, which then looks like a new one.
+    private static final class NotReplacedException extends IOException {
+
+        private final IOException reason;
+
+        NotReplacedException(IOException reason) {
+            super(reason);
+            this.reason = reason;
+        }
     }
 
     /// The size of the temporary files of the step that is running.
