@@ -161,7 +161,7 @@ plan_to= heap=
 
 # boot [arguments]: the program $name of a checkout, in the place of this shell. At its first use, Java runs Boot as a source.
 boot() {
-    if [ -f "$classes/compiled" ]; then
+    if [ -f "$classes/up-to-date" ]; then
         set -- -cp "$classes" proglog.launcher.Boot "$name" "$@"
     else
         set -- "$root/tools/launcher/src/main/java/proglog/launcher/Boot.java" "$name" "$@"

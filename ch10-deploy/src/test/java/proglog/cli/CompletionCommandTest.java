@@ -15,9 +15,12 @@ final class CompletionCommandTest {
     @Test
     void knowsEveryCommandOfTheLauncher() throws IOException {
         String[] commands =
-                Files.readString(Path.of("../proglog"))
-                        .split("\ncommands='")[1]
-                        .split("'")[0]
+                Files.readString(
+                                Path.of(
+                                        "../tools/launcher/src/main/java/proglog/launcher/Commands.java"))
+                        .replaceFirst("(?s).*KNOWN =([^;]*);.*", "$1")
+                        .replaceAll("[^a-z]+", " ")
+                        .strip()
                         .split(" ");
         StringWriter script = new StringWriter();
 

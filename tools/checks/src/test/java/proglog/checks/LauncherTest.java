@@ -51,7 +51,7 @@ final class LauncherTest {
             Files.copy(real.resolve("tools/launcher", file), tree.resolve("tools/launcher", file));
         }
         PageFolder.copy(ToolFolder.launcherClasses(), tree.resolve("target/launcher"));
-        Files.createFile(tree.resolve("target/launcher/compiled"));
+        Files.createFile(tree.resolve("target/launcher/up-to-date"));
         Files.copy(real.resolve("pom.xml"), tree.resolve("pom.xml"));
         Files.createDirectories(tree.resolve("ch03-storage/src/main/java"));
         program(tree.resolve("mvnw"), MAVEN);
@@ -99,7 +99,7 @@ final class LauncherTest {
     void compilesItselfAtItsFirstUseAndAfterAChange() throws IOException, InterruptedException {
         String sources = "tools/launcher/src/main/java";
         PageFolder.copy(Repository.enclosing().root().resolve(sources), tree.resolve(sources));
-        Files.delete(tree.resolve("target/launcher/compiled"));
+        Files.delete(tree.resolve("target/launcher/up-to-date"));
         assertThat(proglog(withJdk(), "version").printed()).endsWith("JDK 25.0.1\n");
 
         Path commands = tree.resolve(sources, "proglog/launcher/Commands.java");
@@ -192,8 +192,8 @@ final class LauncherTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "-pl course/workbook,tools/suite,course/stages/answers,ch03-storage -am"
-                                + " package");
+                        "-pl tools/launcher,course/workbook,tools/suite,course/stages/answers,ch03-storage"
+                            + " -am package");
         assertThat(outcome.printed()).endsWith("<proglog.suite.Main>\n<--times>\n<ch03>\n");
     }
 
@@ -206,7 +206,7 @@ final class LauncherTest {
         assertThat(mavenCalls())
                 .singleElement()
                 .asString()
-                .contains("-pl course/workbook,tools/suite -am package");
+                .contains("-pl tools/launcher,course/workbook,tools/suite -am package");
     }
 
     @Test
@@ -214,7 +214,7 @@ final class LauncherTest {
             throws IOException, InterruptedException {
         FileTime later = FileTime.from(Instant.now().plusSeconds(60));
         for (String module :
-                "ch03-storage ch04-grpc course/stages course/workbook tools/checks tools/suite tools/torture"
+                "ch03-storage ch04-grpc course/stages course/workbook tools/checks tools/launcher tools/suite tools/torture"
                         .split(" ", -1)) {
             Path built = Files.createDirectories(tree.resolve(module, "target")).resolve("built");
             Files.setLastModifiedTime(Files.createFile(built), later);
@@ -438,6 +438,17 @@ final class LauncherTest {
                 .content()
                 .contains("<-XX:AOTCacheOutput=", "<proglog.cli.Rehearsal>");
         assertThat(outcome.printed()).endsWith("<proglog.cli.Main>\n<up>\n");
+    }
+
+    @Test
+    void givesTheNodeThatMakesTheCacheAnAcl() throws IOException, InterruptedException {
+        Path target = Files.createDirectories(tree.resolve("ch10-deploy/target"));
+        Files.createFile(target.resolve("ch10-deploy-1.jar"));
+        ToolFolder.java(jdk, "echo \"$PROGLOG_ACL\"");
+
+        proglog(Map.of("PROGLOG_JDKS", jdk.toString(), "CI", ""), "up");
+
+        assertThat(tree.resolve("target/aot-training.log")).hasContent(tree + "/broker/topics/acl");
     }
 
     @Test

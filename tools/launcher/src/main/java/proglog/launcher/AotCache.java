@@ -9,7 +9,9 @@ import java.util.List;
 /// What a node and a command of chapter 10 need, parsed and linked already: Java's ahead-of-time
 /// cache. A command takes two thirds of the time with it. It is optional, and valid only for jars
 /// in the same order and with the same modification times.
-record AotCache(Jvm jvm, Path file) {
+///
+/// @param acl the directory of the default ACL
+record AotCache(Jvm jvm, Path acl, Path file) {
 
     /// No warning if the cache does not match.
     static final String QUIET = "-Xlog:aot=off,cds=off:stderr";
@@ -46,6 +48,7 @@ record AotCache(Jvm jvm, Path file) {
         Path draft = Path.of(file + ".new");
         Process training =
                 jvm.plan()
+                        .with("PROGLOG_ACL", acl.toString())
                         .and(List.of("-Xmx512m", "-XX:-AOTClassLinking"))
                         .and(List.of("-XX:AOTCacheOutput=" + draft, "-cp", classPath))
                         .and(List.of("proglog.cli.Rehearsal"))

@@ -21,6 +21,7 @@ final class Boot {
 
     private static final String LAUNCHER = "tools/launcher/src/main/java";
     private static final String WORKBOOK = "course/workbook/src/main/java";
+    private static final String STAMP = "up-to-date"; // as of its time; the scripts look for it
     private static final int NOT_BUILT = 4;
 
     private final Path root;
@@ -63,7 +64,7 @@ final class Boot {
     }
 
     private boolean isStale() {
-        long compiled = classes.resolve("compiled").toFile().lastModified();
+        long compiled = classes.resolve(STAMP).toFile().lastModified();
         for (String folder : sources) {
             if (newest(root.resolve(folder).toFile()) > compiled) {
                 return true;
@@ -104,7 +105,7 @@ final class Boot {
     private boolean compile() throws IOException {
         Files.createDirectories(classes);
         Path draft = Files.createDirectory(HeldFiles.draftOf(classes));
-        Path stamp = Files.createFile(draft.resolve("compiled"));
+        Path stamp = Files.createFile(draft.resolve(STAMP));
         // A source from the future, after a copy or a step of the clock, is compiled only once.
         long begin = stamp.toFile().lastModified();
         for (String folder : sources) {
@@ -116,7 +117,7 @@ final class Boot {
                 return false;
             }
             install(draft);
-            HeldFiles.rename(stamp, classes.resolve("compiled"));
+            HeldFiles.rename(stamp, classes.resolve(STAMP));
             return true;
         } finally {
             HeldFiles.deleteTree(draft);

@@ -150,14 +150,13 @@ record Commands(Machine machine, Checkout checkout) {
         String classPath =
                 jars.isEmpty() ? classes(CHAPTER_10) : String.join(File.pathSeparator, jars);
         Optional<Path> cache = jars.isEmpty() ? Optional.empty() : cache(jars, words.getFirst());
-        Path acl = root().resolve("broker/topics/acl"); // which knows topics
-        Plan plan = jvm().commandLine(classPath, cache, acl, words);
+        Plan plan = jvm().commandLine(classPath, cache, acl(), words);
         // A program that `start` has started, such as torture, has chapter 5's default already.
         boolean isDefault =
                 root().resolve("ch05-security/acl")
                         .toString()
                         .equals(machine.variable("PROGLOG_ACL").orElse(""));
-        return isDefault ? plan.with("PROGLOG_ACL", acl.toString()) : plan;
+        return isDefault ? plan.with("PROGLOG_ACL", acl().toString()) : plan;
     }
 
     private Optional<Path> cache(List<String> jars, String command) {
@@ -171,7 +170,7 @@ record Commands(Machine machine, Checkout checkout) {
             inputs = Math.max(inputs, new File(jar).lastModified());
         }
         if (file.toFile().lastModified() < inputs && List.of("up", "dev").contains(command)) {
-            new AotCache(jvm(), file).make(String.join(File.pathSeparator, jars), command);
+            new AotCache(jvm(), acl(), file).make(String.join(File.pathSeparator, jars), command);
         }
         return file.toFile().lastModified() < inputs ? Optional.empty() : Optional.of(file);
     }
@@ -204,6 +203,11 @@ record Commands(Machine machine, Checkout checkout) {
         }
         return Plan.of(List.of("node", root().resolve("tools/book/build.js").toString()))
                 .and(word.isEmpty() ? List.of() : List.of("--serve"));
+    }
+
+    // Unlike that of chapter 5, it knows topics.
+    private Path acl() {
+        return root().resolve("broker/topics/acl");
     }
 
     private Path root() {

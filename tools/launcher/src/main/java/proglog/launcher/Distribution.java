@@ -39,7 +39,7 @@ record Distribution(Machine machine, Path root) {
     private Optional<Plan> commandLine(Jvm jvm, Path cache, List<String> words) {
         String classPath = String.join(File.pathSeparator, Jvm.jars(root.resolve("lib")));
         if (MAKE_THE_CACHE.contains(words.getFirst()) && !cache.toFile().exists()) {
-            new AotCache(jvm, cache).make(classPath, words.getFirst());
+            new AotCache(jvm, root.resolve("acl"), cache).make(classPath, words.getFirst());
         }
         if (words.getFirst().equals("prepare")) {
             return Optional.empty();

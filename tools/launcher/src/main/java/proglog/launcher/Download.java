@@ -33,7 +33,11 @@ record Download(Machine machine, MavenSettings settings, URI address, Optional<S
 
     /// The address without a password.
     String shown() {
-        return address.toString().replaceFirst("//[^/]*@", "//");
+        return withoutLogin(address.toString());
+    }
+
+    static String withoutLogin(String address) {
+        return address.replaceFirst("//[^/]*@", "//");
     }
 
     byte[] bytes() {

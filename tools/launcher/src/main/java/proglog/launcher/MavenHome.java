@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.Reader;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -53,7 +54,7 @@ record MavenHome(Machine machine, Path root) {
         MavenSettings settings = MavenSettings.read(machine);
         Optional<MavenSettings.Repository> mirror = settings.central().filter(_ -> named.isEmpty());
         URI address =
-                URI.create(
+                address(
                         mirror.map(one -> one.url().replaceFirst("/+$", "") + path)
                                 .orElse(named.orElse(published)));
         Download download =
@@ -65,6 +66,19 @@ record MavenHome(Machine machine, Path root) {
         }
         unpack(archive, home);
         return home;
+    }
+
+    private URI address(String text) {
+        try {
+            return new URI(text.replace(" ", "%20"));
+        } catch (URISyntaxException e) {
+            throw LaunchException.notBuilt(
+                    "cannot download Maven from %s: %s. Correct that address in %s, or in MVNW_REPOURL"
+                            .formatted(
+                                    Download.withoutLogin(text),
+                                    e.getReason(),
+                                    MavenSettings.file(machine)));
+        }
     }
 
     // Each of the wrapper's two scripts names the directory by its own hash of the address.

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /// `./proglog test`: builds the modules of the chosen tests, and starts `tools/suite`. Immutable.
 record TestCommand(Machine machine, Checkout checkout) {
 
-    private static final List<String> RUNNER = List.of("course/workbook", "tools/suite");
+    private static final List<String> RUNNER =
+            List.of("tools/launcher", "course/workbook", "tools/suite");
     private static final List<String> RULES =
             List.of("course/stages", "tools/torture", "tools/checks");
     private static final List<String> OF_ALL_MODULES = List.of("--all", "--rest", "--step");

@@ -240,6 +240,14 @@ final class MavenHomeTest {
     }
 
     @Test
+    void namesAMirrorThatIsNoAddress() throws IOException {
+        settings(mirror("company", "*").replace(url, "${env.UNSET}"));
+
+        assertThatThrownBy(this::install)
+                .hasMessageContainingAll("${env.UNSET}/company", "settings.xml");
+    }
+
+    @Test
     void keepsNothingButThePinnedArchive() {
         archive = "<html>Please log in</html>".getBytes(UTF_8);
 
