@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.LogUnavailableException;
 import proglog.consensus.PeerNetwork;
 import proglog.loadbalance.Message;
+import proglog.storage.SealedStore;
 
 /// Cleanings on a disk that is full or hangs.
 @Tag("seconds")
@@ -78,6 +81,29 @@ final class FailingCleanerTest {
 
         assertThat(replica.clean()).isTrue();
         assertThat(replica.records()).containsOnlyKeys(1L, 3L, 4L);
+    }
+
+    @Test
+    @Tag("long") // the rename is retried
+    void aRenameThatIsRejectedIsReportedAndLosesNothing() throws Exception {
+        append("a", "a", "b");
+        assertThat(replica.clean()).isTrue();
+        append("b", "c");
+        var before = replica.records();
+
+        try (Stream<Path> files = Files.walk(directory);
+                SealedStore held =
+                        SealedStore.open(
+                                files.filter(file -> file.endsWith("log/" + SealedStore.NAME))
+                                        .findFirst()
+                                        .orElseThrow())) {
+            var _ = held.read(held.summaryPosition());
+
+            assertThatThrownBy(replica::clean).isInstanceOf(AccessDeniedException.class);
+        }
+
+        assertThat(replica.records()).isEqualTo(before);
+        assertThat(replica.clean()).isTrue();
     }
 
     @Test
