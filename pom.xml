@@ -1276,6 +1276,7 @@
                 <excludeArtifact>course</excludeArtifact>
                 <excludeArtifact>course-answers</excludeArtifact>
                 <excludeArtifact>exam</excludeArtifact>
+                <excludeArtifact>launcher</excludeArtifact>
                 <excludeArtifact>workbook</excludeArtifact>
                 <excludeArtifact>suite</excludeArtifact>
                 <excludeArtifact>fuzz</excludeArtifact>

@@ -7,10 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import proglog.launcher.HeldFiles;
-import proglog.launcher.Turn;
 
 /// Copies of the repository's directories of classes. A program loads a class when it first needs
-/// it, so it runs on copies, which no later build writes to. The caller holds [Turn#toBuild].
+/// it, so it runs on copies, which no later build writes to. The caller holds `Turn.toBuild`.
 record ClassCopies(Path root) {
 
     /// `classPath`, with a copy in the place of each directory of the repository.

@@ -45,7 +45,7 @@ final class ModulesTest {
     }
 
     @Test
-    void theCourseNeedsNoToolButTortureAndTheBenchmarksForItsExam() throws IOException {
+    void theCourseNeedsNoToolButTheLauncherAndThoseOfItsExam() throws IOException {
         List<String> tools = artifacts("tools");
 
         assertThat(
@@ -55,7 +55,7 @@ final class ModulesTest {
                                         module.needs().stream()
                                                 .filter(tools::contains)
                                                 .map(tool -> module.artifact() + " -> " + tool)))
-                .isSubsetOf("exam -> torture", "exam -> benchmarks");
+                .isSubsetOf("exam -> torture", "exam -> benchmarks", "workbook -> launcher");
     }
 
     // The plugin that publishes to Maven Central ignores `maven.deploy.skip`, so it has a list.

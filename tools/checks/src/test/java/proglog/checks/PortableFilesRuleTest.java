@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
 @Tag("rule")
 final class PortableFilesRuleTest {
 
+    // The launcher and the workbook run before the storage layer is built, and have `HeldFiles`.
+    private static final String NO_PRODUCT = "proglog\\.(test|checks|launcher|learn|bench)\\..*";
+
     @Test
     void oneClassRenamesFiles() {
         assertThat(callersOf("java.nio.file.Files.move|java.io.File.renameTo"))
@@ -52,7 +55,7 @@ final class PortableFilesRuleTest {
 
     private static List<String> callersOf(String members) {
         return MainClasses.ALL.stream()
-                .filter(type -> !type.getName().matches("proglog\\.(test|checks|learn|bench)\\..*"))
+                .filter(type -> !type.getName().matches(NO_PRODUCT))
                 .filter(type ->
                         type.getAccessesFromSelf().stream().anyMatch(call -> isOf(call, members)))
                 .map(JavaClass::getSimpleName)
