@@ -156,6 +156,7 @@
                 <source>src/main/access</source>
                 <source>src/main/replicas</source>
                 <source>src/main/pacing</source>
+                <source>src/main/decisions</source>
                 <source>src/main/placement</source>
                 <source>src/main/cluster</source>
                 <source>src/main/compaction</source>

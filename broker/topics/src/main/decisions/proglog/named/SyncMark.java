@@ -1,0 +1,54 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/// Tells whether an open replica keeps up with its leader. Immutable.
+///
+/// A replica gets in sync by a Raft barrier that takes at most five seconds: it has then applied
+/// all that was committed. It stays in sync while it reaches each end that the leader reports
+/// within ten seconds, which costs no further messages. The gap between the limits prevents
+/// flapping.
+///
+/// @param since when it last had all that the leader had; empty until it has caught up
+/// @param target the offset to reach next
+/// @param restsOn the leader of a resting replica, whose unchanged reports keep it in sync
+record SyncMark(Optional<Long> since, long target, Optional<String> restsOn) {
+
+    static final SyncMark NEVER = new SyncMark(Optional.empty(), 0, Optional.empty());
+
+    private static final long JOIN_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long MAX_LAG_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /// @param asked as in [Standing.OfNode]
+    boolean isInSync(long nanos, Map<String, Long> asked) {
+        return woken(asked).since.filter(then -> nanos - then <= MAX_LAG_NANOS).isPresent();
+    }
+
+    SyncMark afterBarrier(long beganNanos, long nanos) {
+        return nanos - beganNanos <= JOIN_NANOS
+                ? new SyncMark(Optional.of(beganNanos), target, restsOn)
+                : this;
+    }
+
+    /// The mark of a replica at `end`, whose leader was at `leadersEnd` at `nanos` or later. A new
+    /// leader may have a shorter log than the one that has set the target.
+    SyncMark following(long end, long leadersEnd, long nanos) {
+        return end >= Math.min(target, leadersEnd) ? at(nanos, leadersEnd) : this;
+    }
+
+    SyncMark resting(Optional<String> leader) {
+        return new SyncMark(since, target, leader);
+    }
+
+    /// The mark that later reports no longer move.
+    SyncMark woken(Map<String, Long> asked) {
+        return restsOn.map(leader -> at(asked.getOrDefault(leader, Long.MIN_VALUE), target))
+                .orElse(this);
+    }
+
+    private SyncMark at(long nanos, long next) {
+        return new SyncMark(since.map(then -> Math.max(then, nanos)), next, Optional.empty());
+    }
+}
