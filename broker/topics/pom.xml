@@ -17,7 +17,7 @@
 
   <properties>
     <tests.host>ch10-deploy</tests.host>
-    <pit.classes>*.AccessService,*.AccessVersion,*.ActiveProducer,*.Agenda,*.Agenda$*,*.Alarms,*.Alarms$*,*.BatchTable,*.BatchTable$*,*.Batching,*.Catalogue,*.CatchUp,*.CatchUp$*,*.ClusterAcl,*.Committed,*.Decision,*.Deliveries,*.EarlyCall,*.ElectionTurns,*.Explanation,*.Explanation$*,*.FileRules,*.GroupDescriptions,*.GroupStore,*.GroupStore$*,*.History,*.Holder,*.Holdings,*.Holdings$*,*.EvictedIds,*.IdleIds,*.KafkaBatch,*.Lane,*.Lane$*,*.Lanes,*.Markers,*.Network,*.OffsetRanges,*.OffsetsRetention,*.Origin,*.PartitionNames,*.PartitionTransactions,*.PartitionTransactions$*,*.Passwords,*.Permission,*.Placement,*.Principal,*.RecentAborts,*.RecentAborts$*,*.ReconcileQueue,*.ReconcileQueue$*,*.ReplicaSet,*.Rest,*.Rosters,*.Rosters$*,*.Rule,*.RuleChanges,*.RuleChecks,*.RuleIndex,*.RuleIndex$*,*.RuleLines,*.Sequences,*.Sequences$*,*.StoredAccess,*.StoredAccess$*,*.TimeIndex,*.TimeIndex$*,*.Transaction,*.Transaction$*,*.TransactionCoordinator,*.TransactionCoordinator$*,*.TransactionRoom,*.TransactionStore,*.Urgency,*.VoterStep,*.VoterStep$*</pit.classes>
+    <pit.classes>*.AccessService,*.AccessVersion,*.ActiveProducer,*.Agenda,*.Agenda$*,*.BatchTable,*.BatchTable$*,*.Catalogue,*.Chores,*.ClusterAcl,*.Committed,*.Decision,*.Deliveries,*.EarlyCall,*.ElectionTurns,*.EvictedIds,*.Explanation,*.Explanation$*,*.FilePlan,*.FileRules,*.FileView,*.GroupDescriptions,*.GroupStore,*.GroupStore$*,*.History,*.Holder,*.Holdings,*.Holdings$*,*.IdleIds,*.KafkaBatch,*.Lanes,*.Lanes$*,*.Lifecycle,*.Markers,*.Network,*.NodeAction,*.NodeAction$*,*.NodeContext,*.NodeCore,*.NodeEvent,*.NodeEvent$*,*.NodeView,*.OffsetRanges,*.OffsetsRetention,*.OpenReplica,*.Origin,*.PartitionNames,*.PartitionTransactions,*.PartitionTransactions$*,*.Passwords,*.Permission,*.Placement,*.Principal,*.RaftView,*.RecentAborts,*.RecentAborts$*,*.ReplicaLife,*.ReplicaLife$*,*.ReplicaSet,*.Rest,*.Rosters,*.Rosters$*,*.Rule,*.RuleChanges,*.RuleChecks,*.RuleIndex,*.RuleIndex$*,*.RuleLines,*.Sequences,*.Sequences$*,*.Standing,*.Standing$*,*.Step,*.Step$*,*.StoredAccess,*.StoredAccess$*,*.SyncMark,*.TimeIndex,*.TimeIndex$*,*.Transaction,*.Transaction$*,*.TransactionCoordinator,*.TransactionCoordinator$*,*.TransactionRoom,*.TransactionStore,*.Urgency,*.VoterStep,*.VoterStep$*</pit.classes>
     <pit.score>85</pit.score>
     <pit.processes>4</pit.processes>
     <pit.excludedTests>*MandateTest,*PartitionTest,*ReassignmentsTest,*RegistrationTest,*TransactionalReplicaTest</pit.excludedTests>
@@ -155,7 +155,6 @@
                 <source>src/main/permissions</source>
                 <source>src/main/access</source>
                 <source>src/main/replicas</source>
-                <source>src/main/pacing</source>
                 <source>src/main/decisions</source>
                 <source>src/main/placement</source>
                 <source>src/main/cluster</source>

@@ -41,21 +41,15 @@ final class NodeStatuses {
     private final Map<String, String> zones = new ConcurrentHashMap<>(); // of all
     private final ReportCalls.Turns polls = new ReportCalls.Turns();
     private final ReportCalls.Turns notices = new ReportCalls.Turns();
-    private volatile Listener listener = new Listener() {};
+    private volatile Listener listener = (_, _, _) -> {};
     private final CommonConfig commonConfig = new CommonConfig();
     private volatile List<ClusterNode> nodes = List.of(); // written by any thread
 
-    /// Hears of the changes, once they are stored. No method may block.
+    /// Hears that the report of `node` was stored or dropped. It must not block.
     interface Listener {
 
         /// A report that is no older than `askedNanos` has changed the replicas of `groups`.
-        default void reported(String node, Set<String> groups, long askedNanos) {}
-
-        /// A node has changed in a way that may concern any of its replicas.
-        default void nodeChanged() {}
-
-        /// A node has opened its replicas and held their elections.
-        default void nodeRecovered() {}
+        void reported(String node, Set<String> groups, long askedNanos);
     }
 
     /// @param askedNanos the report is no older
@@ -92,9 +86,7 @@ final class NodeStatuses {
     /// Polls each node that has responded to the previous request. Does not block.
     void poll() {
         nodes = cluster.nodes();
-        if (latest.keySet().removeIf(name -> node(name).isEmpty())) {
-            listener.nodeChanged();
-        }
+        latest.keySet().stream().filter(name -> node(name).isEmpty()).forEach(this::drop);
         nodes.forEach(node -> poll(node, false));
     }
 
@@ -111,11 +103,17 @@ final class NodeStatuses {
                         calls.ask(node, patienceWith(node))
                                 .thenAccept(response -> {
                                     if (response.report().isEmpty()
-                                            && !isOnlyBusy(node, response)
-                                            && latest.remove(node.name()) != null) {
-                                        listener.nodeChanged();
+                                            && !isOnlyBusy(node, response)) {
+                                        drop(node.name());
                                     }
                                 }));
+    }
+
+    private void drop(String node) {
+        Heard last = latest.remove(node);
+        if (last != null) {
+            listener.reported(node, Set.of(), last.askedNanos());
+        }
     }
 
     private Duration patienceWith(ClusterNode node) {
@@ -130,19 +128,10 @@ final class NodeStatuses {
         for (ClusterNode node : nodes) {
             if (node.name().equals(self)) {
                 poll(node, true);
-            } else if (of(node.name()).filter(NodeStatuses::announces).isPresent()) {
+            } else if (of(node.name()).filter(its -> its.getEpoch() != 0).isPresent()) {
                 notices.take(node.name(), true, () -> calls.announce(node, patience));
             }
         }
-    }
-
-    /// Whether all nodes that are up announce their changes.
-    boolean allAnnounce() {
-        return latest.values().stream().map(Heard::report).allMatch(NodeStatuses::announces);
-    }
-
-    private static boolean announces(NodeReport report) {
-        return report.getEpoch() != 0;
     }
 
     /// Asks all nodes for a detailed report, and waits for a limited time.
@@ -179,18 +168,9 @@ final class NodeStatuses {
         report.getKnownFormatsMap().forEach(formats::putIfAbsent);
         zones.put(node, report.getZone());
         report.getKnownZonesMap().forEach(zones::putIfAbsent);
-        Heard before = latest.put(node, new Heard(report, askedNanos));
+        latest.put(node, new Heard(report, askedNanos));
         addresses.store(node, report);
-        if (before == null || !condition(before.report()).equals(condition(report))) {
-            listener.nodeChanged();
-        } else if (before.report().getIsOpening() && !report.getIsOpening()) {
-            listener.nodeRecovered();
-        }
         listener.reported(node, update.changed(), askedNanos);
-    }
-
-    private static List<?> condition(NodeReport report) {
-        return List.of(report.getEpoch(), report.getFormat(), report.getIsStopping());
     }
 
     // If a busy node counted as down, the partitions that it leads would all hold elections, and
@@ -268,21 +248,6 @@ final class NodeStatuses {
         return now - heardNanos.computeIfAbsent(node, _ -> now) > time.toNanos();
     }
 
-    /// The end of `partition` on its leader; empty unless one reports in `term` or later.
-    Optional<CatchUp.Mark> leadersEnd(LogState partition, long term) {
-        return leader(partition)
-                .filter(leader -> leader.term() >= term)
-                .map(leader -> latest.get(leader.name()))
-                .flatMap(heard ->
-                        Optional.ofNullable(
-                                        heard.report()
-                                                .getCopiesMap()
-                                                .get(Assignments.group(partition)))
-                                .filter(CopyReport::getLeads)
-                                .map(replica ->
-                                        new CatchUp.Mark(replica.getNext(), heard.askedNanos())));
-    }
-
     /// Whether all nodes, and former nodes with a replica of `partition`, read the [ClusterFormat]
     /// `format`, by what each has reported last.
     boolean allRead(int format, LogState partition) {
@@ -355,12 +320,6 @@ final class NodeStatuses {
     Optional<CopyReport> open(LogState partition, String node) {
         return of(node).map(report -> report.getCopiesMap().get(Assignments.group(partition)))
                 .filter(CopyReport::getIsOpen);
-    }
-
-    /// Whether `node` has a replica of `partition` that could lead, and is not about to stop.
-    boolean isFit(LogState partition, String node) {
-        return replicas(partition).works(node)
-                && of(node).filter(NodeReport::getIsStopping).isEmpty();
     }
 
     /// The node that says it leads `partition`, in the highest term.

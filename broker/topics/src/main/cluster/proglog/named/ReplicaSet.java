@@ -98,10 +98,7 @@ record ReplicaSet(
 
     /// The nodes whose replicas vote, work and do not lag.
     List<String> inSync() {
-        return voters().map(CopyState::getNode)
-                .filter(node -> works(node) && !lags(node))
-                .filter(node -> reports.apply(node).filter(NodeReport::getIsStopping).isEmpty())
-                .toList();
+        return voters().map(CopyState::getNode).filter(node -> isFit(node) && !lags(node)).toList();
     }
 
     /// How many more replicas should be in sync. During a move, the replica that leaves stands in
@@ -120,6 +117,24 @@ record ReplicaSet(
     /// Whether the replica on `node` is open and has no problem.
     boolean works(String node) {
         return report(node).getIsOpen() && report(node).getProblem().isEmpty();
+    }
+
+    /// Whether the replica on `node` could lead, and its node is not about to stop.
+    boolean isFit(String node) {
+        return works(node) && reports.apply(node).filter(NodeReport::getIsStopping).isEmpty();
+    }
+
+    /// The nodes to which `leader` may transfer the leadership, the preferred leader first.
+    List<String> successors(String leader) {
+        return voters().filter(replica -> !replica.getIsLeaving())
+                .map(CopyState::getNode)
+                .filter(node -> !node.equals(leader) && isFit(node))
+                .toList();
+    }
+
+    /// Whether a replica can delete no more segments until the leader appends an entry.
+    boolean needEntry() {
+        return all().anyMatch(CopyReport::getNeedsEntry);
     }
 
     /// `nodes` in the order in which their replicas should become candidates: a replica that lacks
@@ -141,9 +156,7 @@ record ReplicaSet(
     /// Whether the preferred leader could lead, and the nodes have time for that. While one of them
     /// recovers its replicas, transfers of leadership would only delay it.
     boolean isPreferredLeaderSettled() {
-        String preferred = partition.getCopies(0).getNode();
-        return works(preferred)
-                && reports.apply(preferred).filter(said -> !said.getIsStopping()).isPresent()
+        return isFit(partition.getCopies(0).getNode())
                 && Assignments.nodes(partition).stream()
                         .flatMap(node -> reports.apply(node).stream())
                         .noneMatch(NodeReport::getIsOpening);

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import proglog.named.v1.LogState;
 
-/// What a `NodeCore` tells its driver to do. Only a [Step] may wait. Immutable.
+/// What a [NodeCore] tells its driver to do. Only a [Step] may wait. Immutable.
 sealed interface NodeAction
         permits Step,
                 NodeAction.Observe,

@@ -8,7 +8,7 @@ import proglog.consensus.ClusterNode;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.NodeReport;
 
-/// What a node's driver tells its `NodeCore`. An `id` is that of a partition. Immutable.
+/// What a node's driver tells its [NodeCore]. An `id` is that of a partition. Immutable.
 sealed interface NodeEvent {
 
     /// Time has passed.

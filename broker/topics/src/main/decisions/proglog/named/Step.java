@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import proglog.named.Holdings.Claim;
+import proglog.named.v1.Claim;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 

@@ -1,5 +1,8 @@
 package proglog.named;
 
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+
 /// How soon a partition needs its next step, from the least urgent to the most.
 enum Urgency {
     /// No client is known to wait.
@@ -30,6 +33,16 @@ enum Urgency {
             case 1 -> ASKED;
             default -> IN_USE;
         };
+    }
+
+    /// This urgency, or the highest that one of `replicas` reports.
+    Urgency among(ReplicaSet replicas) {
+        LogState partition = replicas.partition();
+        Urgency urgency = partition.getName().equals(PartitionNames.GROUPS) ? IN_USE : this;
+        for (CopyState replica : partition.getCopiesList()) {
+            urgency = urgency.atLeast(of(replicas.report(replica.getNode()).getUrgency()));
+        }
+        return urgency;
     }
 
     Urgency atLeast(Urgency other) {

@@ -4,16 +4,27 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import proglog.consensus.ClusterNode;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
 
 /// One step that brings the voters of a partition's Raft group closer to the catalogue. Immutable.
 sealed interface VoterStep {
 
     /// Removes any former voter of the fenced `replica`, so that its node may open it.
-    record Admit(CopyState replica, ClusterNode node) implements VoterStep {}
+    record Admit(CopyState replica, ClusterNode node) implements VoterStep {
+
+        /// Which of `voters` must be removed first. Raft identifies voters by address, so that may
+        /// be a lost node whose address the replica has taken over.
+        Optional<ClusterNode> former(List<ClusterNode> voters) {
+            return voters.stream()
+                    .filter(voter ->
+                            voter.name().equals(node.name())
+                                    || voter.raftAddress().equals(node.raftAddress()))
+                    .findFirst();
+        }
+    }
 
     /// Makes `replica` a voter at the address of `node`.
     record Add(CopyState replica, ClusterNode node) implements VoterStep {}
@@ -21,16 +32,23 @@ sealed interface VoterStep {
     /// Removes the replica on `node` from the voters and from the catalogue.
     record Remove(String node) implements VoterStep {}
 
+    /// The catalogue's entry once Raft has committed this step.
+    default LogState after(LogState partition) {
+        return switch (this) {
+            case Admit(var seen, _) -> Assignments.advanced(partition, seen, Phase.PHASE_JOINING);
+            case Add(var seen, _) -> Assignments.advanced(partition, seen, Phase.PHASE_VOTER);
+            case Remove(var node) -> Assignments.without(partition, node);
+        };
+    }
+
     /// The next step, if one is possible. A voter is removed only after its replacement votes.
     ///
     /// @param voters the current Raft configuration
     /// @param nodes finds a node of the cluster by its name
-    /// @param isFit whether a node's replica is open and healthy
     static Optional<VoterStep> next(
             ReplicaSet replicas,
             List<ClusterNode> voters,
-            Function<String, Optional<ClusterNode>> nodes,
-            Predicate<String> isFit) {
+            Function<String, Optional<ClusterNode>> nodes) {
         List<CopyState> all = replicas.partition().getCopiesList();
         List<CopyState> staying = all.stream().filter(one -> !one.getIsLeaving()).toList();
         Optional<CopyState> withdrawn = all.stream().filter(Assignments::isWithdrawn).findAny();
@@ -49,7 +67,7 @@ sealed interface VoterStep {
             Optional<ClusterNode> node = nodes.apply(replica.getNode());
             if (node.isPresent()
                     && lacksVote(replica, node.get(), voters)
-                    && isFit.test(replica.getNode())) {
+                    && replicas.isFit(replica.getNode())) {
                 return Optional.of(new Add(replica, node.get()));
             }
         }

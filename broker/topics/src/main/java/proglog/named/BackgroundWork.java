@@ -13,7 +13,6 @@ import proglog.grpc.Parts;
 /// @param parts gets all that is started
 record BackgroundWork(Routes routes, Topics topics, Parts parts) {
 
-    private static final Duration CATCH_UP_PERIOD = Duration.ofMillis(500);
     private static final Duration THREAD_END = Duration.ofSeconds(1);
 
     void start(ReplicatedLog defaultLog, PinnedSnapshots pinned, NodeWatch warnings) {
@@ -26,16 +25,23 @@ record BackgroundWork(Routes routes, Topics topics, Parts parts) {
         run("logs-pinned", pinned::run);
         run("logs", routes.reconciler()::run);
         run("logs-cleaner", new CleanerThread(routes, meter)::run);
-        run("logs-disk", new DiskWatch(routes)::run);
-        repeat("logs-catalogue", CATCH_UP_PERIOD, () -> node.editor().catchUp(node.reports()));
+        run("logs-disk", new DiskWatch(node)::run);
         parts.add(PartitionMetrics.show(meter, routes, topics, defaultLog), BatchCallback::close);
-        parts.add(node.agenda().show(meter), ObservableLongGauge::close);
+        parts.add(awakeGauge(meter, node.link()), ObservableLongGauge::close);
         var limits = new SharedLimits(routes, topics.transactionCalls(), defaultLog);
         run("logs-warnings", () -> warnings.run(node, limits));
         parts.add(
                 BackgroundThread.start("logs-cpu-wait", warnings.cpuWait()::run),
                 BackgroundThread::close);
         new WarningMetrics(routes, warnings, parts).show();
+    }
+
+    private static ObservableLongGauge awakeGauge(Meter meter, CoreLink link) {
+        return meter.gaugeBuilder("proglog.logs.copies.awake")
+                .ofLongs()
+                .setUnit("{copy}")
+                .setDescription("Replicas on this node that are not quiescent")
+                .buildWithCallback(count -> count.record(link.awake().size()));
     }
 
     private void run(String name, BackgroundThread.Work work) {

@@ -45,10 +45,9 @@ import proglog.security.MutualTls;
 /// [#start]. Thread-safe, except [#start] and [#close].
 public final class NamedLogs implements AutoCloseable {
 
-    private final Agenda agenda = new Agenda();
-    private final Catalogue catalogue = new Catalogue(agenda::wakeUp);
+    private final CoreLink link = new CoreLink();
+    private final Catalogue catalogue = new Catalogue(link::wakeUp);
     private final DiskAdmission admission = new DiskAdmission();
-    private final Lanes lanes = new Lanes();
     private final Parts parts = new Parts();
     private final NodeWatch watch = new NodeWatch();
     private final String zone;
@@ -100,7 +99,8 @@ public final class NamedLogs implements AutoCloseable {
     /// Opens no replica until the result has run. A starting node first opens its ports: on busy
     /// CPUs, the threads of its replicas would delay that one thread for most of the recovery.
     public Runnable holdReplicas() {
-        return lanes.files().hold();
+        link.post(new NodeEvent.Held(true));
+        return () -> link.post(new NodeEvent.Held(false));
     }
 
     /// Starts to host the replicas that belong on this node, at most `maxReplicas`. Returns the
@@ -146,11 +146,10 @@ public final class NamedLogs implements AutoCloseable {
                         admission,
                         telemetry,
                         backups::serve,
-                        lanes,
                         new AtomicReference<>(""),
                         new AtomicReference<>(Map.of()),
                         partition -> routes().groupPositions(partition),
-                        agenda);
+                        link);
         Reconciler reconciler = parts.add(new Reconciler(node, replaceAfter), Reconciler::close);
         Routes started = new Routes(node, reconciler);
         routes = Optional.of(started);

@@ -136,7 +136,7 @@ public final class Topics {
     public void announce(String address, List<ListenerReport> listeners) {
         node.reports().addresses().announce(listeners);
         node.kafkaAddress().set(address);
-        node.agenda().addAll();
+        node.link().wakeUp();
     }
 
     /// The name of this node.

@@ -6,10 +6,10 @@
 /// the default log's group, and changed by compare-and-set. [Administration] changes it for
 /// clients, with the choices of [Placement].
 ///
-/// Everything else makes the cluster match the catalogue. On each node one thread, the
-/// [Reconciler], checks the partitions on its [Agenda]. A [ReplicaLifecycle] opens, closes and
+/// Everything else makes the cluster match the catalogue. On each node a [NodeCore] without clock
+/// or thread decides, and the [Reconciler] runs its actions. A [Lifecycle] opens, closes and
 /// deletes this node's files of one partition; a [Replica] is chapter 8's `ReplicatedLog` on a
-/// group of the node's network. The [VoterController] of the leader adds and removes voters.
+/// group of the node's network. The [OpenReplica] of the leader adds and removes voters.
 ///
 /// A replica may vote only while the random ticket in its directory is the one in the catalogue. A
 /// node that has lost the directory writes a new ticket and is fenced, as a new replica is, until
@@ -26,7 +26,7 @@
 /// and a replica begins an election when a majority of the replicas reports that the leader is
 /// gone. [Lanes] limit how many such steps run at once.
 ///
-/// A replica uses its [CatchUp] to decide whether it keeps up, and reports that. [ReplicaSet]
+/// A replica uses its [SyncMark] to decide whether it keeps up, and reports that. [ReplicaSet]
 /// derives the ISR from the reports, and [Readiness] derives the node's health check.
 /// [Reassignments] keeps the replicas on the nodes that vote in the default log. On an operator's
 /// request, [Rebalance] moves them as a [BalancePlan] says.

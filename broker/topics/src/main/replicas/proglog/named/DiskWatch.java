@@ -13,22 +13,20 @@ import proglog.BackgroundFailures;
 import proglog.consensus.Consensus;
 
 /// The thread that checks the node's [DiskSpace] twice a second. It keeps or releases the reserve,
-/// tells the [DiskAdmission] how much room the other nodes have, and transfers leadership to those
-/// nodes while this disk is full. Not thread-safe.
+/// tells the [DiskAdmission] how much room the other nodes have, and transfers the default log's
+/// leadership to those nodes while this disk is full. Not thread-safe.
 final class DiskWatch {
 
     private static final Logger logger = LoggerFactory.getLogger(DiskWatch.class);
     private static final Duration PERIOD = Duration.ofMillis(500);
 
-    private final Routes routes;
     private final ReplicaContext node;
     private final DiskSpace disk;
     private boolean wasFull;
     private Optional<String> reported = Optional.empty(); // as the problem of each replica
 
-    DiskWatch(Routes routes) {
-        this.routes = routes;
-        this.node = routes.node();
+    DiskWatch(ReplicaContext node) {
+        this.node = node;
         this.disk = node.disk();
     }
 
@@ -50,11 +48,11 @@ final class DiskWatch {
         }
         node.admission().majorityHas(majoritysRoom());
         node.admission().nodesHave(rooms());
-        if (!node.admission().obstacle().equals(reported)) {
-            reported = node.admission().obstacle();
-            node.agenda().addAll();
-        }
         Optional<String> obstacle = disk.obstacle();
+        if (!node.admission().obstacle().equals(reported) || obstacle.isPresent() != wasFull) {
+            reported = node.admission().obstacle();
+            node.link().post(new NodeEvent.DiskChanged(obstacle.isPresent()));
+        }
         if (obstacle.isPresent() != wasFull) {
             wasFull = obstacle.isPresent();
             obstacle.ifPresentOrElse(
@@ -106,15 +104,5 @@ final class DiskWatch {
                         var _ = cluster.transferLeadership(name); // the next look tries again
                     });
         }
-        node.catalogue()
-                .state()
-                .getLogsMap()
-                .values()
-                .forEach(partition ->
-                        routes.reconciler()
-                                .open(partition)
-                                .ifPresent(replica -> {
-                                    var _ = replica.controller().handOver(partition);
-                                }));
     }
 }

@@ -106,7 +106,8 @@ final class Readiness {
             if (open.isPresent() || Assignments.on(partition, node.name()).isPresent()) {
                 held.add(partition.getId());
             }
-            if (open.filter(replica -> replica.rest().isRestingWithAllPeers()).isPresent()
+            if (open.isPresent()
+                    && standing(partition).filter(Standing::hasAllPeers).isPresent()
                     && areFresh) {
                 reliedOn.put(partition.getId(), partition.getGeneration());
             } else {
@@ -115,6 +116,10 @@ final class Readiness {
         }
         suspects.sort(Comparator.comparing(LogState::getName, PartitionNames.ORDER));
         return suspects;
+    }
+
+    private Optional<Standing> standing(LogState partition) {
+        return node.link().standing(partition.getId());
     }
 
     private Optional<String> reason(ReplicaSet replicas, CopyState own) {
@@ -142,10 +147,8 @@ final class Readiness {
     }
 
     private Optional<String> lack(ReplicaSet replicas, CopyState own) {
-        Optional<CatchUp> open =
-                reconciler
-                        .open(replicas.partition())
-                        .map(replica -> replica.controller().catchUp());
+        Optional<Standing> open =
+                reconciler.open(replicas.partition()).flatMap(_ -> standing(replicas.partition()));
         CopyReport report = replicas.report(node.name());
         // The check `disk` reports an obstacle of the whole node.
         boolean isStalled =
@@ -155,8 +158,8 @@ final class Readiness {
         }
         // An election, however long, leaves a replica that has caught up as good as it was.
         boolean isGood =
-                open.get().isInSync()
-                        || (open.get().hasCaughtUp()
+                node.link().isInSync(replicas.partition().getId())
+                        || (open.get().sync().since().isPresent()
                                 && reports.areFresh()
                                 && !replicas.lags(node.name()));
         if (isGood && Assignments.votes(own)) {
@@ -200,7 +203,7 @@ final class Readiness {
                 name -> reports.isDown(name) && (!lacksVote || reports.node(name).isEmpty()),
                 reconciler
                         .open(replicas.partition())
-                        .filter(replica -> haveMoved(replica.controller().voters()))
+                        .filter(replica -> haveMoved(replica.voters()))
                         .isPresent());
     }
 

@@ -2,19 +2,19 @@ package proglog.named;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.BackgroundThread;
 import proglog.CommitLogException;
 import proglog.Deadline;
+import proglog.LogUnavailableException;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 
-/// Keeps the replicas on the nodes of the cluster, which are the voters of the default log: a
-/// partition has three replicas there, or one on each node. It only changes the catalogue, and each
-/// partition's [VoterController] does the rest. Thread-safe.
+/// Moves replicas away from nodes that are lost or leave. It only changes the catalogue, and each
+/// partition's leader does the rest. Thread-safe.
 final class Reassignments {
 
     /// The default of `replace-after`, which is longer than a reboot.
@@ -25,79 +25,34 @@ final class Reassignments {
     private static final Duration LEAVE_WITHOUT_PROGRESS = Duration.ofSeconds(30);
     private static final Duration LEAVE_ROUND = Duration.ofSeconds(5);
     private static final Duration POLL_PERIOD = Duration.ofMillis(50);
-    private static final Duration WHILE_STUCK = Duration.ofSeconds(2);
 
     private final ReplicaContext node;
     private final NodeStatuses reports;
-    private final Duration replaceAfter;
-    private final AtomicBoolean isBusy = new AtomicBoolean();
-    // Both are written by the thread that has set isBusy.
-    private volatile Deadline pause = Deadline.after(Duration.ZERO);
-    private volatile List<String> stuck = List.of();
-    // For the reconciler's thread.
-    private CatalogueState checked = CatalogueState.getDefaultInstance();
-    private List<String> checkedMembers = List.of();
-    private boolean isWhole = true;
+    private volatile List<String> stuck = List.of(); // written by one step at a time
 
-    /// @param replaceAfter how long a node that is not a voter may be silent before its replicas
-    ///   are replaced; zero means forever
-    Reassignments(ReplicaContext node, Duration replaceAfter) {
+    Reassignments(ReplicaContext node) {
         this.node = node;
-        this.replaceAfter = replaceAfter;
         this.reports = node.reports();
     }
 
-    /// On the leader of the default log, begins the changes of a [Replacement]. It does not wait.
-    void look(CatalogueState all) {
-        if (!node.editor().cluster().leadership().isSelf() || !pause.hasPassed() || isWhole(all)) {
+    /// Takes a [Step.Reassign]. The detailed reports have the sizes, and show a node that has begun
+    /// to stop.
+    void replace(Set<String> lost) {
+        CatalogueState before = node.catalogue().state();
+        Replacement due = Replacement.of(node.placement(before), lost::contains);
+        if (due.after().equals(before) && due.stuck().equals(stuck)) {
             return;
         }
-        Replacement due = Replacement.of(node.placement(all), this::isLost);
-        if ((!due.after().equals(all) || !due.stuck().equals(stuck))
-                && isBusy.compareAndSet(false, true)) {
-            BackgroundThread.once("log-reassign", this::reassign);
+        Descriptions detailed = new Descriptions(reports.askAll());
+        Function<CatalogueState, Replacement> plan =
+                all -> Replacement.of(node.placement(all).by(detailed), lost::contains);
+        CatalogueState after =
+                node.editor()
+                        .editTopic("replicas", all -> plan.apply(all).after(), Deadline.never());
+        warnOf(plan.apply(after).stuck());
+        if (after.getPlacement() == before.getPlacement()) {
+            throw new LogUnavailableException("no replica can be replaced now");
         }
-    }
-
-    @SuppressWarnings("ReferenceEquality") // an unchanged catalogue is the same object
-    private boolean isWhole(CatalogueState all) {
-        List<String> members = reports.names();
-        if (all != checked || !members.equals(checkedMembers)) {
-            checked = all;
-            checkedMembers = members;
-            isWhole = Replacement.isNeedless(all, members);
-        }
-        return isWhole && stuck.isEmpty();
-    }
-
-    private boolean isLost(String name) {
-        return !replaceAfter.isZero()
-                && reports.node(name).isEmpty()
-                && reports.isSilentFor(name, replaceAfter);
-    }
-
-    // The detailed reports have the sizes, and show a node that has begun to stop.
-    private void reassign() {
-        try {
-            Descriptions detailed = new Descriptions(reports.askAll());
-            CatalogueState before = node.catalogue().state();
-            CatalogueState after =
-                    node.editor()
-                            .editTopic(
-                                    "replicas",
-                                    all -> replacement(all, detailed).after(),
-                                    Deadline.never());
-            warnOf(replacement(after, detailed).stuck());
-            if (after.getPlacement() == before.getPlacement()) {
-                pause = Deadline.after(WHILE_STUCK);
-            }
-        } finally {
-            isBusy.set(false);
-        }
-    }
-
-    private Replacement replacement(CatalogueState all, Descriptions detailed) {
-        return Replacement.of(node.placement(all).by(detailed), this::isLost);
     }
 
     private void warnOf(List<String> now) {

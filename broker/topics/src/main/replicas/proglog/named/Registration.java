@@ -4,8 +4,6 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import proglog.BackgroundThread;
 import proglog.Deadline;
 import proglog.grpc.Failures;
 import proglog.named.v1.CatalogueState;
@@ -22,7 +20,6 @@ final class Registration {
     private final ReplicaContext node;
     private final NodeStatuses reports;
     private final Duration gone;
-    private final AtomicBoolean isBusy = new AtomicBoolean();
     private volatile boolean hasId; // only ever becomes true
 
     Registration(ReplicaContext node) {
@@ -36,13 +33,11 @@ final class Registration {
         this.gone = gone;
     }
 
-    /// Begins to store what the registry of `all` lacks. It does not wait.
-    void look(CatalogueState all) {
-        if ((node.isDraining().get() || !wanted(all.getRegistry()).equals(all.getRegistry()))
-                && mayWrite(all)
-                && isBusy.compareAndSet(false, true)) {
-            BackgroundThread.once("log-register", this::register);
-        }
+    /// Whether the registry lacks something that this node may store.
+    boolean isDue() {
+        CatalogueState all = node.catalogue().state();
+        return (node.isDraining().get() || !wanted(all.getRegistry()).equals(all.getRegistry()))
+                && mayWrite(all);
     }
 
     // The other nodes would derive other ids without a node of an earlier version that restarts,
@@ -67,7 +62,8 @@ final class Registration {
     private Registry withIds(Registry before) {
         List<String> voters = voters();
         if (voters.containsAll(before.getNodesMap().keySet())
-                && voters.stream().allMatch(name -> BrokerIds.isStored(before, name))) {
+                && ("".equals(node.kafkaAddress().get())
+                        || voters.stream().allMatch(name -> BrokerIds.isStored(before, name)))) {
             return before;
         }
         Set<String> holders = NodeEntries.holders(node.catalogue().state());
@@ -87,8 +83,8 @@ final class Registration {
         return reports.names();
     }
 
-    // A draining that began during the upgrade is only in this node's memory so far.
-    private void register() {
+    /// Stores that. A draining that began during the upgrade is only in this node's memory so far.
+    void register() {
         try {
             List<String> draining = node.isDraining().get() ? List.of(node.name()) : List.of();
             var _ =
@@ -101,8 +97,6 @@ final class Registration {
             }
         } catch (StatusRuntimeException failure) { // a node is of an earlier version
             throw Failures.of(failure);
-        } finally {
-            isBusy.set(false);
         }
     }
 
@@ -118,10 +112,15 @@ final class Registration {
         return BrokerIds.isStored(registry, name) || !BrokerIds.areStored(registry);
     }
 
+    /// Whether this node has its final id, or needs none.
+    boolean hasId() {
+        return hasId || "".equals(node.kafkaAddress().get());
+    }
+
     /// Whether this node, whose catalogue is current, has its final id. Waits for that until
     /// `deadline`. A cluster that cannot store its first ids now goes on with derived ones.
     boolean awaitId(Deadline deadline) {
-        if (hasId || "".equals(node.kafkaAddress().get())) {
+        if (hasId()) {
             return true;
         }
         var _ =

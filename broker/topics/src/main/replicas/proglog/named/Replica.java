@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -16,12 +17,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import proglog.BackgroundThread;
+import java.util.stream.Stream;
 import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.CorruptLogException;
-import proglog.Deadline;
 import proglog.OffsetRange;
+import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Leadership;
@@ -45,18 +46,17 @@ final class Replica implements AutoCloseable {
     private final ReplicaContext node;
     private final Consensus<?> raft;
     private final LogState opened;
-    private final long ticket;
     private final ReplicatedLog log;
     private final Partition partition;
     private final GroupStore groups;
-    private final VoterController controller;
     private final ReplicaState state;
     private final Cleaner cleaner;
-    private final ReplicaRest rest;
+    private final Quiescence quiescence;
     private final Parts parts;
     private final Map<Values, Supplier<Map<String, ServerMethodDefinition<?, ?>>>> methods =
             new EnumMap<>(Values.class);
-    private Deadline nextEntry = Deadline.after(Duration.ZERO); // by the reconciler's thread
+    private volatile List<ClusterNode> voters = List.of(); // by the reconciler's thread
+    private long votersAtIndex = -1; // by the same thread
     private CleanupPolicy chosen; // by the topic's settings; by the reconciler's thread
     private Optional<Instant> policyEnd = Optional.empty(); // by the same thread
     private volatile LogState
@@ -76,7 +76,6 @@ final class Replica implements AutoCloseable {
     private Replica(
             ReplicaContext node,
             LogState opened,
-            long ticket,
             Partition partition,
             ReplicaState state,
             Cleaner cleaner,
@@ -88,13 +87,12 @@ final class Replica implements AutoCloseable {
         this.configured = opened;
         this.chosen = node.policy(opened);
         this.opened = opened;
-        this.ticket = ticket;
         this.log = partition.log();
         this.partition = partition;
         this.groups = new GroupStore(log.consensus(), state.groups());
-        this.controller = new VoterController(node, raft);
         this.parts = parts;
-        this.rest = new ReplicaRest(node, this);
+        this.quiescence = Quiescence.of(raft);
+        quiescence.onWake(() -> node.link().postOnce(new NodeEvent.RaftChanged(id())));
     }
 
     static Replica open(ReplicaContext node, LogState state, CopyState assigned)
@@ -121,8 +119,9 @@ final class Replica implements AutoCloseable {
                             ReplicatedLog::close);
             parts.add(group, PeerNetwork::close); // before the log, so that no new call reaches it
             group.serve(node.backups().serve(log.consensus(), config.directory()));
+            NodeEvent changed = new NodeEvent.RaftChanged(state.getId());
             parts.add(
-                    log.consensus().listen(_ -> node.agenda().add(state.getId())),
+                    log.consensus().listen(_ -> node.link().postOnce(changed)),
                     Consensus.Registration::close);
             parts.add(
                     log.consensus().listen(_ -> replicated.wake()), Consensus.Registration::close);
@@ -131,7 +130,6 @@ final class Replica implements AutoCloseable {
                     new Replica(
                             node,
                             state,
-                            assigned.getTicket(),
                             new Partition(
                                     log,
                                     replicated,
@@ -168,7 +166,6 @@ final class Replica implements AutoCloseable {
 
     private void serve(Values values, PositionsService positions, PeerNetwork group) {
         // A quiescent replica has all that its leader reports, and wakes when that changes.
-        Quiescence quiescence = Quiescence.of(replicated().engine());
         CommitLog records =
                 log.forClients(new EnvelopedLog(partition, values), quiescence::isQuiescent);
         CommitLog committed = new CommittedLog(records, partition);
@@ -210,19 +207,33 @@ final class Replica implements AutoCloseable {
                 && partition.getGeneration() == opened.getGeneration();
     }
 
-    /// Whether the replica may stay open, now that the catalogue says `now`.
-    boolean matches(LogState now) {
-        return isOf(now)
-                && Assignments.on(now, node.name())
-                        .filter(replica -> replica.getTicket() == ticket)
-                        .isPresent()
-                && failure().isEmpty();
+    /// Applies the settings of `now`, and tells the core what it sees. A leader also trims what has
+    /// expired. For the reconciler's thread.
+    RaftView observe(LogState now) {
+        Optional<String> failure = Optional.ofNullable(log.consensus().failure().getNow(null));
+        Leadership led = raft.leadership();
+        if (failure.isEmpty()) {
+            configure(now);
+            // Raft's configuration is behind its lock, and only an entry changes it.
+            long last = JRaftGroups.lastIndex(raft);
+            if (led.isSelf() || (isOrphaned() && votersAtIndex != last)) {
+                voters = raft.nodes();
+                votersAtIndex = voters.isEmpty() || led.isSelf() ? -1 : last;
+            }
+        }
+        // A leader asks the coordinator about a transaction that stays open.
+        return new RaftView(
+                report(led).build(),
+                led.leader().map(ClusterNode::name),
+                JRaftGroups.term(raft),
+                raft.commands().orElseThrow().committedOffset(),
+                voters,
+                !cleaner.isSettled()
+                        || (led.isSelf() && !partition.transactions().open().isEmpty()),
+                failure);
     }
 
-    /// Applies the settings of `now`, which it [#matches]. A leader also trims what has expired,
-    /// and proposes the entry that a replica of a quiet partition needs to free its disk. For the
-    /// reconciler's thread.
-    void configure(LogState now) {
+    private void configure(LogState now) {
         if (now.getRevision() != configured.getRevision()) {
             chosen = node.policy(now);
             configured = now;
@@ -237,32 +248,30 @@ final class Replica implements AutoCloseable {
         }
         awaitTrims();
         partition.start().advance(cleaner.retention()::expiredOffset);
-        if (raft.leadership().isSelf()
-                && nextEntry.hasPassed()
-                && now.getCopiesList().stream()
-                        .anyMatch(replica ->
-                                node.reports()
-                                        .open(now, replica.getNode())
-                                        .filter(CopyReport::getNeedsEntry)
-                                        .isPresent())) {
-            nextEntry = Deadline.after(Duration.ofSeconds(1));
-            BackgroundThread.once("log-entry", state.cleaning()::proposeEntry);
-        }
     }
 
-    /// When time alone changes the age limits that [#configure] has applied.
-    Optional<Instant> policyEnd() {
-        return policyEnd;
+    /// Retention may find expired records until the member is quiescent, so that check comes last.
+    NodeEvent.Quiesced quiesce(Duration idle) {
+        if (!quiescence.quiesce(idle)
+                || partition.start().isDue(cleaner.retention()::expiredOffset)) {
+            wake();
+            return new NodeEvent.Quiesced(id(), false, Optional.empty());
+        }
+        Optional<Duration> alarm =
+                Stream.of(state.cleaning().nextExpiry(), cleaner.nextStep(), policyEnd)
+                        .flatMap(Optional::stream)
+                        .min(Comparator.naturalOrder())
+                        .map(time -> Duration.between(Instant.now(), time));
+        return new NodeEvent.Quiesced(id(), true, alarm);
+    }
+
+    void wake() {
+        quiescence.wake();
     }
 
     private void changeRetention() {
         JRaftGroups.changeRetention(
                 raft, state.policy().applyTo(ReplicaContext.config(node.config(), opened.getId())));
-    }
-
-    /// Whether it leads, and has expired records.
-    boolean mustTrim() {
-        return partition.start().isDue(cleaner.retention()::expiredOffset);
     }
 
     // A leader of an earlier version trims nothing that expires.
@@ -282,7 +291,7 @@ final class Replica implements AutoCloseable {
     /// consumer that began here and went on there would keep the deleted keys.
     boolean mayLackTombstones() {
         return state.policy().compacts()
-                && !controller.catchUp().isInSync()
+                && !node.link().isInSync(id())
                 && !raft.leadership().isSelf()
                 && end() > 0
                 && state.lastAppend()
@@ -307,9 +316,8 @@ final class Replica implements AutoCloseable {
         state.cleaning().fail(corruption);
     }
 
-    /// Why the replica is out of service.
-    Optional<String> failure() {
-        return Optional.ofNullable(log.consensus().failure().getNow(null));
+    long id() {
+        return opened.getId();
     }
 
     String group() {
@@ -332,37 +340,37 @@ final class Replica implements AutoCloseable {
         return groups;
     }
 
-    ReplicaRest rest() {
-        return rest;
+    /// The Raft configuration, as it was when this replica last led or knew of no leader.
+    List<ClusterNode> voters() {
+        return voters;
     }
 
-    /// Whether nothing about the replica changes, until it wakes.
-    boolean isResting() {
-        return rest.isResting();
+    private boolean isOrphaned() {
+        return node.link().standing(id()).map(Standing::isOrphaned).orElse(true);
     }
 
-    VoterController controller() {
-        return controller;
-    }
-
-    CopyReport report(boolean isDetailed) {
-        Leadership now = log.consensus().leadership();
+    private CopyReport.Builder report(Leadership now) {
         long end = end();
         CopyReport.Builder report =
                 CopyReport.newBuilder()
                         .setIsOpen(true)
-                        .setIsQuiescent(isResting())
-                        .setUrgency(node.agenda().urgency(opened.getId()).reported())
+                        .setIsQuiescent(quiescence.isQuiescent())
                         .setTerm(now.term())
                         .setLeads(now.isSelf())
                         .setFirst(Math.min(state.trimmed(), end))
                         .setNext(end)
                         .setLastIndex(JRaftGroups.lastIndex(raft))
                         .setNeedsEntry(state.cleaning().needsEntry())
-                        .setIsOrphaned(controller.isOrphaned())
-                        .setIsBehind(!controller.catchUp().isInSync())
                         .setProblem(log.consensus().obstacle().orElse(""));
         partition.transactions().committedEnd().ifPresent(report::setCommittedEnd);
+        return report;
+    }
+
+    /// What Raft says now, with what the core has last decided.
+    CopyReport report(boolean isDetailed) {
+        CopyReport.Builder report = report(raft.leadership());
+        report.setIsOrphaned(isOrphaned()).setIsBehind(!node.link().isInSync(id()));
+        node.link().standing(id()).ifPresent(one -> report.setUrgency(one.report().getUrgency()));
         try {
             if (isDetailed) {
                 TransactionReports.report(partition.transactions(), report);

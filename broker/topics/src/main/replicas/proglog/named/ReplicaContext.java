@@ -34,11 +34,10 @@ import proglog.observability.Telemetry;
 /// @param disk how much room there is for appends
 /// @param admission rejects the appends beyond that
 /// @param backups serves the files of a replica to other nodes
-/// @param lanes limit how many steps the replicas take at once
 /// @param kafkaAddress where clients reach the node's Kafka port; empty without one
 /// @param warnings the node's sentences for its reports, by the labels of the warnings
 /// @param groupPositions the positions of consumer groups in a partition
-/// @param agenda the partitions that the reconciler has to look at
+/// @param link to the node's core
 record ReplicaContext(
         ConsensusConfig config,
         int maxReplicas,
@@ -53,11 +52,10 @@ record ReplicaContext(
         DiskAdmission admission,
         Telemetry telemetry,
         FileServices backups,
-        Lanes lanes,
         AtomicReference<String> kafkaAddress,
         AtomicReference<Map<String, String>> warnings,
         Function<LogState, Map<String, Long>> groupPositions,
-        Agenda agenda) {
+        CoreLink link) {
 
     private static final Duration RESTART = Duration.ofMinutes(5);
 
@@ -76,19 +74,6 @@ record ReplicaContext(
 
     Catalogue catalogue() {
         return editor.catalogue();
-    }
-
-    /// How soon clients need `partition`, as far as any of its replicas knows.
-    Urgency urgency(LogState partition) {
-        Urgency urgency = agenda.urgency(partition.getId());
-        if (urgency == Urgency.IN_USE || partition.getName().equals(PartitionNames.GROUPS)) {
-            return Urgency.IN_USE;
-        }
-        ReplicaSet replicas = reports.replicas(partition);
-        for (CopyState replica : partition.getCopiesList()) {
-            urgency = urgency.atLeast(Urgency.of(replicas.report(replica.getNode()).getUrgency()));
-        }
-        return urgency;
     }
 
     RegistryEditor registry() {

@@ -75,11 +75,28 @@ record ReplicaFiles(Path directory) {
                 : Optional.empty();
     }
 
-    /// Whether it has the log of another Raft group than `group`.
-    boolean belongsToOtherThan(String group) throws IOException {
-        return hasLog()
-                && ticket().isPresent()
-                && !DirectoryOwner.read(directory).clusterId().equals(group);
+    /// What the core has to know about these files, on the node with the directory `data`.
+    FileView view(Path data) throws IOException {
+        boolean hasLog = hasLog();
+        ReplicaFiles aside = new ReplicaFiles(aside());
+        return new FileView(
+                ticket().orElse(0L),
+                hasLog,
+                isUnopened(),
+                isSeparated(),
+                hasLog ? group() : "",
+                hasConflictNote(),
+                hasDamageNote(),
+                hasLog && hasDefaultLogConflict(data),
+                aside.hasLog() ? Optional.of(aside.view(data)) : Optional.empty());
+    }
+
+    private String group() {
+        try {
+            return DirectoryOwner.read(directory).clusterId();
+        } catch (IOException _) {
+            return ""; // the engine says why, if the replica is to be opened
+        }
     }
 
     /// Writes a new ticket, durably, and returns it. If its 63 random bits repeated the former

@@ -132,7 +132,7 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
     /// Makes `partition` at least so urgent. Its other replicas hear that from this node's replica.
     void hurry(LogState partition, Urgency urgency) {
         if (Assignments.on(partition, node.name()).isPresent()) {
-            node.agenda().raise(partition.getId(), urgency);
+            node.link().postOnce(new NodeEvent.Asked(partition.getId(), urgency));
         }
     }
 

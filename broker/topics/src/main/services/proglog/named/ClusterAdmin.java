@@ -166,11 +166,14 @@ public final class ClusterAdmin {
     }
 
     void handToPreferred(LogState partition) {
-        LogState onlyPreferred =
-                partition.toBuilder().clearCopies().addCopies(partition.getCopies(0)).build();
-        routes.here(partition)
-                .ifPresent(replica ->
-                        Deadline.after(CALL).await(replica.controller().handOver(onlyPreferred)));
+        String preferred = partition.getCopies(0).getNode();
+        Optional<Replica> here = routes.here(partition);
+        if (here.isPresent()
+                && node.reports().replicas(partition).successors(node.name()).contains(preferred)) {
+            // The caller sees whether the leader has changed.
+            var transfer = Steps.transfer(here.get().replicated().engine(), List.of(preferred));
+            Deadline.after(CALL).await(transfer.exceptionally(_ -> null));
+        }
     }
 
     private Channel channel(ClusterNode other) {

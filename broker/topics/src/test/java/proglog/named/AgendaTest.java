@@ -2,74 +2,89 @@ package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import proglog.named.v1.LogState;
+import proglog.named.Step.Lane;
 
 final class AgendaTest {
 
-    private final Agenda agenda = new Agenda();
+    private static final long MILLI = 1_000_000;
 
-    @Test
-    void anEventDuringALookKeepsThePartitionAwake() {
-        agenda.add(1);
-        agenda.add(2);
-        assertThat(agenda.take().changed()).containsExactly(1L, 2L);
+    private final Lanes lanes = new Lanes(1);
+    private final Agenda agenda = new Agenda(lanes);
 
-        agenda.add(2);
-        agenda.forget(1);
-        agenda.forget(2);
-
-        assertThat(agenda.awake()).containsExactly(2L);
-        assertThat(agenda.take().changed()).containsExactly(2L);
+    private void open(int replicas) {
+        LongStream.range(0, replicas).forEach(agenda.leaderless::add);
+        lanes.offer(Lane.FILES, 0, new Step.Close(), Urgency.NONE);
     }
 
     @Test
-    void aReportCountsAsHandledOnlyAfterThePassThatHasSeenIt() {
-        String group = Assignments.group(LogState.newBuilder().setId(-7).setGeneration(3).build());
-        agenda.reported("b", Set.of(group), 100);
-        Agenda.Due due = agenda.take();
-        agenda.reported("b", Set.of(), 200);
-        assertThat(due.changed()).containsExactly(-7L);
-        assertThat(agenda.handledNanos("b", 0)).isZero();
+    void aPartitionInUsePassesTheOthersAndThoseKeepTheirPlaces() {
+        LongStream.range(0, 100).forEach(id -> agenda.add(id, false));
+        assertThat(agenda.pass(0)).hasSize(Agenda.PASS).startsWith(0L, 1L);
 
-        agenda.done(due);
+        agenda.add(64, false);
+        agenda.add(99, true);
+        agenda.add(99, false);
 
-        assertThat(agenda.handledNanos("b", 0)).isEqualTo(100);
-    }
-
-    @Test
-    void aRecoveryDuringAPassBringsBackAPartitionThatRestsAfterIt() {
-        agenda.nodeRecovered();
-        agenda.addAfterRecovery(1);
-        agenda.forget(1);
-        assertThat(agenda.take().changed()).containsExactly(1L);
-
-        agenda.nodeRecovered();
-        assertThat(agenda.take().changed()).isEmpty();
-    }
-
-    @Test
-    void urgencyOnlyGrowsUntilTheReplicaRests() {
-        agenda.raise(1, Urgency.IN_USE);
-        agenda.raise(1, Urgency.ASKED);
-        assertThat(agenda.urgency(1)).isEqualTo(Urgency.IN_USE);
-
-        agenda.forget(1);
-
-        assertThat(agenda.urgency(1)).isEqualTo(Urgency.NONE);
+        assertThat(agenda.nextNanos()).isZero();
+        assertThat(agenda.pass(0)).startsWith(99L, 64L, 65L).endsWith(98L);
+        assertThat(agenda.nextNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
     void onlyTheLatestAlarmOfAPartitionCountsAndOnlyOnce() {
-        agenda.rest(1, Duration.ZERO);
-        agenda.rest(2, Duration.ZERO);
-        agenda.rest(2, Duration.ofHours(1));
-        agenda.rest(3, Duration.ZERO);
-        agenda.forget(3);
+        agenda.alarm(1, 10);
+        agenda.alarm(1, 30);
+        agenda.alarm(2, 20);
+        agenda.alarm(3, 5);
+        agenda.cancelAlarm(3);
 
-        assertThat(agenda.alarmed()).containsExactly(1L);
-        assertThat(agenda.alarmed()).isEmpty();
+        assertThat(agenda.nextNanos()).isEqualTo(20);
+        assertThat(agenda.alarmed(29)).containsExactly(2L);
+        assertThat(agenda.alarmed(30)).containsExactly(1L);
+        assertThat(agenda.alarmed(99)).isEmpty();
+    }
+
+    @Test
+    void aFewReplicasWaitForNoBatch() {
+        open(8);
+        agenda.addNews(false);
+        agenda.add(1, false);
+        assertThat(agenda.takeNews()).isTrue();
+        assertThat(agenda.takeNews()).isFalse();
+        assertThat(agenda.pass(0)).containsExactly(1L);
+
+        agenda.add(1, false);
+
+        assertThat(agenda.nextNanos()).isEqualTo(2 * MILLI);
+    }
+
+    @Test
+    void manyReplicasAreAnnouncedTogetherWhenTheirStepsHaveEnded() {
+        open(9);
+        agenda.addNews(false);
+        agenda.add(1, false);
+        assertThat(agenda.takeNews()).isFalse();
+        assertThat(agenda.pass(0)).containsExactly(1L);
+        agenda.add(1, false);
+        assertThat(agenda.pass(99 * MILLI)).isEmpty();
+        assertThat(agenda.pass(100 * MILLI)).containsExactly(1L);
+
+        lanes.cancel(Lane.FILES, 0);
+
+        assertThat(agenda.nextNanos()).isZero();
+        assertThat(agenda.takeNews()).isTrue();
+    }
+
+    @Test
+    void aPartitionInUseIsAnnouncedAtOnceAndLookedAtTwiceASecond() {
+        open(1000);
+        LongStream.range(0, 1000).forEach(agenda.awake::add);
+        agenda.addNews(true);
+
+        assertThat(agenda.takeNews()).isTrue();
+        assertThat(agenda.period(Urgency.IN_USE)).hasMillis(500);
+        assertThat(agenda.period(Urgency.ASKED)).hasMillis(1500);
     }
 }

@@ -11,19 +11,19 @@ final class ElectionTurnsTest {
 
     @Test
     void theFirstReplicaOfANewPartitionStandsAtOnce() {
-        assertThat(stands(new ElectionTurns(0), 0, 0, 1000)).containsExactly(0);
+        assertThat(stands(openedIn(0), 0, 0, 1000)).containsExactly(0);
     }
 
     @Test
     void replicasStandOneAfterTheOtherAndEachRoundTakesLonger() {
-        assertThat(stands(new ElectionTurns(4), 0, 0, 9000)).containsExactly(200, 2300, 6500);
-        assertThat(stands(new ElectionTurns(4), 1, 0, 9000)).containsExactly(900, 3700, 8600);
-        assertThat(stands(new ElectionTurns(4), 2, 0, 9000)).containsExactly(1600, 5100);
+        assertThat(stands(openedIn(4), 0, 0, 9000)).containsExactly(200, 2300, 6500);
+        assertThat(stands(openedIn(4), 1, 0, 9000)).containsExactly(900, 3700, 8600);
+        assertThat(stands(openedIn(4), 2, 0, 9000)).containsExactly(1600, 5100);
     }
 
     @Test
     void aReplicaThatOpensLateAndVotesLetsTheCandidateWin() {
-        ElectionTurns turns = new ElectionTurns(0);
+        ElectionTurns turns = openedIn(0);
         turns.see(1, nanos(0));
 
         assertThat(stands(turns, 0, 0, 1000)).containsExactly(700);
@@ -31,7 +31,7 @@ final class ElectionTurnsTest {
 
     @Test
     void anElectionJustBeforeItsTurnPutsThatOff() {
-        ElectionTurns turns = new ElectionTurns(4);
+        ElectionTurns turns = openedIn(4);
         assertThat(stands(turns, 1, 0, 850)).isEmpty();
         turns.see(5, nanos(850));
 
@@ -40,7 +40,7 @@ final class ElectionTurnsTest {
 
     @Test
     void anElectionOfLongAgoDelaysNobody() {
-        ElectionTurns turns = new ElectionTurns(0);
+        ElectionTurns turns = openedIn(0);
         assertThat(stands(turns, 0, 0, 50)).containsExactly(0);
         turns.see(1, nanos(50));
         turns.disagree();
@@ -51,14 +51,14 @@ final class ElectionTurnsTest {
 
     @Test
     void manyElectionsDelayOnlyTheSecondCandidate() {
-        assertThat(stands(new ElectionTurns(4), 0, 85, 0, 4000)).containsExactly(200);
-        assertThat(stands(new ElectionTurns(4), 1, 85, 0, 4000)).containsExactly(3000);
+        assertThat(stands(openedIn(4), 0, 85, 0, 4000)).containsExactly(200);
+        assertThat(stands(openedIn(4), 1, 85, 0, 4000)).containsExactly(3000);
     }
 
     @Test
     void theLastPartitionWithoutALeaderNoLongerWaitsForTheOtherElections() {
-        ElectionTurns second = new ElectionTurns(4);
-        ElectionTurns third = new ElectionTurns(4);
+        ElectionTurns second = openedIn(4);
+        ElectionTurns third = openedIn(4);
         assertThat(stands(second, 1, 85, 0, 1650)).isEmpty(); // half of a turn
         assertThat(stands(third, 2, 85, 0, 1650)).isEmpty();
 
@@ -68,11 +68,21 @@ final class ElectionTurnsTest {
 
     @Test
     void theTurnsBeginAgainAfterALeaderWasFound() {
-        ElectionTurns turns = new ElectionTurns(4);
+        ElectionTurns turns = openedIn(4);
         assertThat(stands(turns, 1, 0, 4000)).containsExactly(900, 3700);
         turns.disagree();
 
         assertThat(stands(turns, 1, 5000, 6000)).containsExactly(5900);
+    }
+
+    @Test
+    void saysHowLongTheReplicaHasToWait() {
+        ElectionTurns turns = openedIn(4);
+        assertThat(turns.takeTurn(1, 85, 0)).isEqualTo(nanos(200));
+        assertThat(turns.takeTurn(1, 85, nanos(200))).isEqualTo(nanos(2800));
+        turns.see(5, nanos(1000));
+
+        assertThat(turns.takeTurn(1, 85, nanos(3000))).isEqualTo(nanos(800));
     }
 
     private static List<Integer> stands(ElectionTurns turns, int place, int from, int to) {
@@ -83,9 +93,15 @@ final class ElectionTurnsTest {
     private static List<Integer> stands(
             ElectionTurns turns, int place, int leaderless, int from, int to) {
         return IntStream.iterate(from, millis -> millis < to, millis -> millis + 50)
-                .filter(millis -> turns.takeTurn(place, leaderless, nanos(millis)))
+                .filter(millis -> turns.takeTurn(place, leaderless, nanos(millis)) == 0)
                 .boxed()
                 .toList();
+    }
+
+    private static ElectionTurns openedIn(long term) {
+        ElectionTurns turns = new ElectionTurns();
+        turns.see(term, 0);
+        return turns;
     }
 
     private static long nanos(int millis) {

@@ -2,118 +2,136 @@ package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import proglog.BackgroundFailures;
-import proglog.named.v1.LogState;
+import org.junit.jupiter.params.provider.EnumSource;
+import proglog.named.Step.Lane;
 
 final class LanesTest {
 
+    private final Lanes lanes = new Lanes(1);
+    private final Map<Long, Step> running = new HashMap<>();
+
+    private void offer(Lane lane, Urgency urgency, long first, int count) {
+        for (long id = first; id < first + count; id++) {
+            lanes.offer(lane, id, new Step.Close(), urgency);
+        }
+    }
+
+    private List<Long> begin(long nanos) {
+        List<Long> ids = new ArrayList<>();
+        lanes.begin(
+                nanos,
+                step -> {
+                    ids.add(step.id());
+                    running.put(step.id(), step);
+                });
+        return ids;
+    }
+
+    private void end(long id) {
+        lanes.end(Objects.requireNonNull(running.remove(id)));
+    }
+
+    @Test
+    void theMostUrgentStepsBeginFirstAndEqualOnesKeepTheirOrder() {
+        offer(Lane.FILES, Urgency.NONE, 1, 5);
+        offer(Lane.FILES, Urgency.IN_USE, 4, 1);
+        offer(Lane.FILES, Urgency.NONE, 1, 1);
+        assertThat(begin(0)).containsExactly(4L, 1L);
+        assertThat(begin(0)).isEmpty();
+
+        end(4);
+        lanes.cancel(Lane.FILES, 2);
+
+        assertThat(begin(0)).containsExactly(3L);
+    }
+
+    @Test
+    void aReplicaHasOneStepInALane() {
+        offer(Lane.VOTERS, Urgency.NONE, 1, 1);
+        assertThat(begin(0)).containsExactly(1L);
+        offer(Lane.VOTERS, Urgency.NONE, 1, 1);
+        end(1);
+
+        assertThat(begin(0)).isEmpty();
+    }
+
+    @Test
+    void aHeldLaneBeginsItsStepsOnlyAfterItsRelease() {
+        lanes.hold(true);
+        offer(Lane.FILES, Urgency.IN_USE, 1, 1);
+        offer(Lane.ELECTIONS, Urgency.NONE, 2, 1);
+        assertThat(begin(0)).containsExactly(2L);
+
+        lanes.hold(false);
+
+        assertThat(begin(0)).containsExactly(1L);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CLAIMS", "ELECTIONS", "VOTERS", "BALANCE", "ENTRIES"})
+    void stepsThatHangStopNoOthers(Lane lane) {
+        offer(lane, Urgency.NONE, 0, 3 * lane.width);
+
+        assertThat(begin(0)).hasSize(lane.width);
+        assertThat(begin(lane.patienceNanos - 1)).isEmpty();
+        assertThat(begin(lane.patienceNanos)).hasSize(lane.width);
+    }
+
+    @Test
+    void moreReplicasOpenAtOnceUntilRequestsWaitForACpu() {
+        offer(Lane.FILES, Urgency.NONE, 0, 100);
+        IntStream.range(0, 50).forEach(_ -> lanes.adapt(false));
+        List<Long> first = begin(0);
+        assertThat(first).hasSize(16);
+
+        lanes.adapt(true);
+        first.forEach(this::end);
+
+        assertThat(begin(0)).hasSize(8);
+    }
+
+    @Test
+    void noLeadershipReturnsDuringAnElection() {
+        offer(Lane.ELECTIONS, Urgency.NONE, 1, 1);
+        offer(Lane.BALANCE, Urgency.NONE, 2, 1);
+        assertThat(begin(0)).containsExactly(1L);
+
+        end(1);
+
+        assertThat(begin(0)).containsExactly(2L);
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "files, 0, false, false",
-        "files, 16, true, false",
-        "files, 17, true, true",
-        "claims, 65, true, false",
-        "elections, 1, true, true",
-        "voters, 16, false, false",
-        "voters, 17, false, true",
-        "balance, 9, false, false"
+        "FILES, 16, true, false",
+        "FILES, 17, true, true",
+        "CLAIMS, 100, true, false",
+        "ELECTIONS, 1, true, true",
+        "VOTERS, 16, false, false",
+        "VOTERS, 17, false, true",
+        "BALANCE, 100, false, false"
     })
     void waitingStepsSayWhatTheNodeIsBusyWith(
-            String kind, int steps, boolean startsReplicas, boolean recovers) {
-        Lanes lanes = new Lanes();
-        Lane lane =
-                switch (kind) {
-                    case "files" -> lanes.files();
-                    case "claims" -> lanes.claims();
-                    case "elections" -> lanes.elections();
-                    case "voters" -> lanes.voters();
-                    default -> lanes.balance();
-                };
-        var _ = lane.hold();
-        for (int i = 0; i < steps; i++) {
-            var _ = lane.add(() -> Urgency.NONE, () -> {});
-        }
+            Lane lane, int steps, boolean isStarting, boolean isRecovering) {
+        offer(lane, Urgency.NONE, 0, steps);
 
-        assertThat(lanes.areStartingReplicas()).isEqualTo(startsReplicas);
-        assertThat(lanes.areRecovering()).isEqualTo(recovers);
-    }
-
-    @Test
-    void aStepThatHangsStopsNoOtherInAnyLane() {
-        List<Lane> all =
-                Stream.generate(() -> new Lane("test", 1, Duration.ofMillis(20))).limit(5).toList();
-        Lanes lanes = new Lanes(all.get(0), all.get(1), all.get(2), all.get(3), all.get(4));
-        CompletableFuture<Void> hanging = new CompletableFuture<>();
-        List<CompletableFuture<Void>> others = new ArrayList<>();
-        for (Lane lane : all) {
-            var _ = lane.add(() -> Urgency.NONE, hanging::join);
-            others.add(lane.add(() -> Urgency.NONE, () -> {}));
-        }
-
-        try {
-            ScriptedNode.await(() -> {
-                lanes.advance();
-                return others.stream().allMatch(CompletableFuture::isDone);
-            });
-        } finally {
-            hanging.complete(null);
-        }
-    }
-
-    @Test
-    void aFailedStepIsCountedAndItsLaneGoesOn() {
-        long before = BackgroundFailures.counts().getOrDefault("faulty-lane", 0L);
-        Lane lane = new Lane("faulty-lane", 1, 2, Duration.ofDays(1));
-        Runnable release = lane.hold();
-        CompletableFuture<Void> failed =
-                lane.add(
-                        () -> Urgency.NONE,
-                        () -> {
-                            throw new IllegalStateException("a bug");
-                        });
-        CompletableFuture<Void> next = lane.add(() -> Urgency.NONE, () -> {});
-
-        release.run();
-
-        ScriptedNode.await(next::isDone);
-        assertThat(failed).isCompletedExceptionally();
-        assertThat(BackgroundFailures.counts()).containsEntry("faulty-lane", before + 1);
+        assertThat(lanes.areStartingReplicas()).isEqualTo(isStarting);
+        assertThat(lanes.areRecovering()).isEqualTo(isRecovering);
     }
 
     @Test
     void otherNodesLearnOnlyOfAnUrgencyThatAClientCauses() {
         assertThat(Stream.of(Urgency.values()).map(one -> Urgency.of(one.reported())))
                 .containsExactly(Urgency.NONE, Urgency.NONE, Urgency.ASKED, Urgency.IN_USE);
-    }
-
-    @Test
-    void eachKindOfEventCausesOnePass() throws InterruptedException {
-        Agenda agenda = new Agenda();
-        String group = Assignments.group(LogState.newBuilder().setId(1).build());
-
-        for (Runnable event :
-                List.<Runnable>of(
-                        () -> agenda.add(1),
-                        () -> agenda.raise(1, Urgency.IN_USE),
-                        () -> agenda.reported("b", Set.of(group), 0),
-                        agenda::nodeRecovered,
-                        agenda::nodeChanged)) {
-            event.run();
-            assertThat(agenda.await(Duration.ZERO)).isTrue();
-            assertThat(agenda.await(Duration.ZERO)).isFalse();
-        }
-        assertThat(agenda.take().haveAllChanged()).isTrue();
-        agenda.raise(1, Urgency.IN_USE);
-        agenda.reported("b", Set.of(), 1);
-        assertThat(agenda.await(Duration.ZERO)).as("nothing new").isFalse();
     }
 }

@@ -171,24 +171,6 @@ final class PolledNodeTest {
     }
 
     @Test
-    void aNodeThatOpensReplicasConcernsOnlyThePartitionsThatWaitForIt() {
-        NodeStatuses statuses = statuses(Duration.ofHours(1));
-        respond(statuses, response); // the listener must not hear that `b` has come up
-        Agenda agenda = new Agenda();
-        statuses.listen(agenda);
-        agenda.addAfterRecovery(7);
-
-        respond(statuses, responseWith(NodeReport.newBuilder().setIsOpening(true)));
-        Agenda.Due during = agenda.take();
-        respond(statuses, responseWith(NodeReport.newBuilder()));
-        Agenda.Due after = agenda.take();
-
-        assertThat(List.of(during, after)).noneMatch(Agenda.Due::haveAllChanged);
-        assertThat(during.changed()).isEmpty();
-        assertThat(after.changed()).containsExactly(7L);
-    }
-
-    @Test
     void aNodeThatRejectsTheRequestIsDownAtOnce() {
         NodeStatuses statuses = statuses(Duration.ofHours(1));
         fail(statuses, Status.UNAVAILABLE);

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.consensus.PeerNetwork;
@@ -17,6 +18,7 @@ import proglog.named.v1.LogState;
 
 /// The node `b` leads a partition, and is the only voter of the default log. The partition's other
 /// replica is on the node `dead`, which never responds.
+@Tag("seconds")
 final class ReassignmentsTest {
 
     @AutoClose private static PeerNetwork network;
@@ -46,13 +48,11 @@ final class ReassignmentsTest {
     @Test
     void vacatesANodeOnlyAfterItHasBeenSilentForTheWholeTime() {
         Duration timer = Duration.ofMillis(300);
-        Reassignments reassignments = new Reassignments(node.context, timer);
         long begun = System.nanoTime();
 
-        ScriptedNode.await(() -> {
-            reassignments.look(node.catalogue.state());
-            return !staying().contains("dead");
-        });
+        try (var _ = node.start(timer)) {
+            ScriptedNode.await(() -> !staying().contains("dead"));
+        }
 
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(timer);
         assertThat(staying()).containsExactly("b");
@@ -61,12 +61,10 @@ final class ReassignmentsTest {
     @Test
     void replacesNothingWithoutADelayButStillTopsUp() {
         LogState small = node.create(2, "a");
-        Reassignments reassignments = new Reassignments(node.context, Duration.ZERO);
 
-        ScriptedNode.await(() -> {
-            reassignments.look(node.catalogue.state());
-            return node.current(small).getCopiesCount() == 2;
-        });
+        try (var _ = node.start(Duration.ZERO)) {
+            ScriptedNode.await(() -> node.current(small).getCopiesCount() == 2);
+        }
 
         assertThat(staying()).containsExactly("b", "dead");
     }
@@ -75,12 +73,10 @@ final class ReassignmentsTest {
     void keepsTheReplicaOfAPartitionThatHasNoLeader() {
         LogState led = node.create(2, "b", "dead");
         node.peerLeads(led, true);
-        Reassignments reassignments = new Reassignments(node.context, Duration.ofNanos(1));
 
-        ScriptedNode.await(() -> {
-            reassignments.look(node.catalogue.state());
-            return !node.current(led).equals(led);
-        });
+        try (var _ = node.start(Duration.ofNanos(1))) {
+            ScriptedNode.await(() -> !node.current(led).equals(led));
+        }
 
         assertThat(staying()).containsExactly("b", "dead");
     }

@@ -2,14 +2,11 @@ package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,11 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.BackgroundFailures;
-import proglog.BackgroundThread;
 import proglog.Deadline;
-import proglog.LogUnavailableException;
 import proglog.consensus.PeerNetwork;
 import proglog.named.v1.Change;
+import proglog.named.v1.CopyReport;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 import proglog.named.v1.ReportRequest;
@@ -34,6 +30,7 @@ final class ReconcilerTest {
 
     @TempDir Path directory;
     private ScriptedNode node;
+    private ScriptedNode.Running running;
     private Reconciler reconciler;
 
     @BeforeAll
@@ -44,23 +41,25 @@ final class ReconcilerTest {
     @BeforeEach
     void create() {
         node = new ScriptedNode(network, directory);
-        reconciler = new Reconciler(node.context, Reassignments.REPLACE_AFTER);
+        start();
     }
 
     @AfterEach
     void close() {
-        reconciler.close();
+        running.close();
     }
 
-    private void lookUntil(BooleanSupplier condition) {
-        ScriptedNode.await(() -> {
-            assertDoesNotThrow(reconciler::look);
-            return condition.getAsBoolean();
-        });
+    private void start() {
+        running = node.start(Reassignments.REPLACE_AFTER);
+        reconciler = running.reconciler();
     }
 
     private Replica open(LogState partition) {
-        lookUntil(() -> reconciler.open(partition).isPresent());
+        String group = Assignments.group(partition);
+        ScriptedNode.await(() ->
+                reconciler.open(partition).isPresent()
+                        && report().getCopiesOrDefault(group, CopyReport.getDefaultInstance())
+                                .getIsOpen());
         return reconciler.open(partition).orElseThrow();
     }
 
@@ -85,70 +84,58 @@ final class ReconcilerTest {
 
     @Test
     void itsIdleThreadWakesUpForTheFirstPartition() {
-        try (var _ = BackgroundThread.start("reconciler", reconciler::run)) {
-            ScriptedNode.await(reconciler::isCurrent);
+        ScriptedNode.await(reconciler::isCurrent);
+        assertThat(directory).isEmptyDirectory();
 
-            assertThat(directory).isEmptyDirectory();
-
-            LogState partition = node.create(1, "a");
-            ScriptedNode.await(() -> reconciler.open(partition).isPresent());
-        }
+        assertThat(open(node.create(1, "a")).id()).isEqualTo(1);
     }
 
     @Test
-    void itsThreadCountsAnUnexpectedFailureAndGoesOn() {
-        long before = BackgroundFailures.counts().getOrDefault("logs", 0L);
+    void countsTheUnexpectedFailureOfAStepAndGoesOn() {
+        ScriptedNode.await(reconciler::isCurrent);
+        running.close();
+        long before = BackgroundFailures.counts().getOrDefault("log-chore", 0L);
         node.atNextBarrier(() -> {
             throw new ArithmeticException();
         });
 
-        try (var _ = BackgroundThread.start("reconciler", reconciler::run)) {
-            ScriptedNode.await(reconciler::isCurrent);
-        }
+        start();
 
-        assertThat(BackgroundFailures.counts().get("logs")).isGreaterThan(before);
+        ScriptedNode.await(reconciler::isCurrent);
+        assertThat(BackgroundFailures.counts().get("log-chore")).isGreaterThan(before);
     }
 
     @Test
     void aReplicaThatStallsLeavesTheIsrAndItsNodeIsNotReady() {
+        running.close();
         node = new ScriptedNode(network, directory, "a");
-        reconciler = new Reconciler(node.context, Reassignments.REPLACE_AFTER);
+        start();
         Readiness readiness = new Readiness(node.context, reconciler);
         LogState partition = node.create(1, "a");
         Replica replica = open(partition);
-        lookUntil(() -> {
+        ScriptedNode.await(() -> {
             node.reports(partition, replica.report(false));
             return readiness.problem().isEmpty();
         });
 
         node.reports(partition, replica.report(false).toBuilder().setProblem("it stalls").build());
-        replica.rest().wake();
+        ScriptedNode.await(() -> readiness.problem().isPresent());
 
         assertThat(node.context.reports().replicas(partition).inSync()).isEmpty();
         assertThat(readiness.problem().orElseThrow()).endsWith("log1: it stalls");
     }
 
     @Test
-    void deletesNoFilesUntilItsCatalogueIsCurrent() throws IOException {
-        var _ = node.create(1, "b");
-        Path createdLater = Files.createDirectories(files(2));
-        node.hasMajority(false);
-
-        assertThatThrownBy(reconciler::look).isInstanceOf(LogUnavailableException.class);
-        assertThatThrownBy(reconciler::look).isInstanceOf(LogUnavailableException.class);
-        reconciler.close(); // waits for all steps
-        assertThat(reconciler.isCurrent()).isFalse();
-        assertThat(createdLater).exists();
-    }
-
-    @Test
     void deletesWhatWasMovedOrDeletedWhileItWasDownButNoFilesOfAnotherCluster() throws IOException {
+        running.close();
+        node = new ScriptedNode(network, directory);
         Path moved = Files.createDirectories(files(node.create(1, "b").getId()));
         Path deleted = Files.createDirectories(files(2));
         Path foreign = Files.createDirectories(files(7L << Integer.SIZE));
+        start();
 
-        lookUntil(() -> Files.notExists(moved) && Files.notExists(deleted));
-        reconciler.close();
+        ScriptedNode.await(() -> Files.notExists(moved) && Files.notExists(deleted));
+        running.close();
         assertThat(foreign).exists();
     }
 
@@ -162,7 +149,8 @@ final class ReconcilerTest {
         node.commit(Catalogue.command(Change.newBuilder().addPut(twin).build()));
 
         assertThat(reconciler.open(first)).isEmpty();
-        lookUntil(() -> report().getCopiesOrThrow(replica.group()).getProblem().contains("its id"));
+        ScriptedNode.await(
+                () -> report().getCopiesOrThrow(replica.group()).getProblem().contains("its id"));
         assertThat(reconciler.replicas()).isEmpty();
         var deletion =
                 new TopicDraft(
@@ -181,16 +169,16 @@ final class ReconcilerTest {
     void keepsTheFilesOfASharedIdThatWasDeletedWhileItWasDown() throws IOException {
         LogState first = node.create(1, "a");
         var _ = open(first);
-        reconciler.close();
+        running.close();
         LogState twin = first.toBuilder().setName("twin").setRevision(0).build();
         node.commit(Catalogue.command(Change.newBuilder().addPut(twin).build()));
         Change.Builder both = Change.newBuilder().setFormat(ClusterFormat.ALLOCATED_IDS);
         both.addDelete(node.current(first)).addDelete(node.current(twin));
         node.commit(Catalogue.command(both.build()));
 
-        reconciler = new Reconciler(node.context, Reassignments.REPLACE_AFTER);
+        start();
 
-        lookUntil(() -> Files.notExists(files(1)));
+        ScriptedNode.await(() -> Files.notExists(files(1)));
         assertThat(Path.of(files(1) + ".conflict-1", "log")).isNotEmptyDirectory();
     }
 
@@ -201,7 +189,7 @@ final class ReconcilerTest {
         node.change(partition, now -> now.toBuilder().setRetainMillis(60_000).build());
         node.hasMajority(false);
 
-        lookUntil(() -> replica.state().getRetainMillis() == 60_000);
+        ScriptedNode.await(() -> replica.state().getRetainMillis() == 60_000);
         assertThat(reconciler.open(partition)).containsSame(replica);
     }
 
@@ -210,46 +198,22 @@ final class ReconcilerTest {
         LogState partition = node.create(1, "a");
         Replica first = open(partition);
         node.change(partition, now -> Assignments.with(now, "a", replica -> replica.setNode("b")));
-        lookUntil(() -> Files.notExists(files(1)));
+        ScriptedNode.await(() -> Files.notExists(files(1)));
 
         node.change(partition, now -> now.toBuilder().addCopies(partition.getCopies(0)).build());
         assertThat(open(partition)).isNotSameAs(first);
     }
 
     @Test
-    void aNewReplicaWaitsForItsTurnBeforeItWritesAndTellsOtherNodes() {
-        CompletableFuture<Void> others = new CompletableFuture<>();
-        Lane lane = node.context.lanes().files();
-        do {
-            var _ = lane.add(() -> Urgency.IN_USE, others::join);
-        } while (!lane.isCrowded());
+    void aNewReplicaIsReportedWhileItWaitsForItsTurnToWrite() {
+        node.link.post(new NodeEvent.Held(true));
         LogState partition = node.create(1, "a");
-        try {
-            lookUntil(() -> report().containsCopies(Assignments.group(partition)));
-            assertThat(report().getIsOpening()).isTrue();
-            assertThat(files(1)).doesNotExist();
-        } finally {
-            others.complete(null);
-        }
+        ScriptedNode.await(() -> report().containsCopies(Assignments.group(partition)));
+        assertThat(files(1)).doesNotExist();
+
+        node.link.post(new NodeEvent.Held(false));
 
         assertThat(open(partition).report(false).hasLastIndex()).isTrue();
-        lookUntil(() -> !report().getIsOpening());
-    }
-
-    @Test
-    void onlyALeaderThatStandsInWaitsForTheRecoveryOfANode() throws IOException {
-        Replica preferred = open(node.create(1, "a"));
-        Replica standIn = open(node.create(2, "b", "a"));
-        lookUntil(() -> preferred.partition().leads() && standIn.partition().leads());
-        lookUntil(() -> !standIn.controller().isOrphaned()); // its opening has ended
-        node.agenda.addAll();
-        reconciler.look();
-        reconciler.close(); // the replicas cause no more events
-        var _ = node.agenda.take();
-
-        node.agenda.nodeRecovered();
-
-        assertThat(node.agenda.take().changed()).containsExactly(2L);
     }
 
     @Test
@@ -260,14 +224,11 @@ final class ReconcilerTest {
     }
 
     @Test
-    void closingKeepsTheFilesAndALatePassOpensNothing() throws IOException {
-        Replica replica = open(node.create(1, "a"));
-        reconciler.close();
-        var _ = node.create(2, "a");
-        reconciler.look();
+    void closingKeepsTheFiles() {
+        var _ = open(node.create(1, "a"));
+        running.close();
 
         assertThat(reconciler.replicas()).isEmpty();
-        assertThat(report().getCopiesMap()).containsOnlyKeys(replica.group());
         assertThat(files(1).resolve("log")).isNotEmptyDirectory();
     }
 }

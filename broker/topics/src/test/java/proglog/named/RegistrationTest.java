@@ -38,7 +38,9 @@ final class RegistrationTest {
 
     private Registry lookUntil(Predicate<Registry> condition) {
         ScriptedNode.await(() -> {
-            registration.look(node.catalogue.state());
+            if (registration.isDue()) {
+                registration.register();
+            }
             return condition.test(node.context.registry().known());
         });
         return node.context.registry().known();

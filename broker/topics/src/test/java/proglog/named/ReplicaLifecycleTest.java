@@ -1,6 +1,7 @@
 package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -25,6 +27,7 @@ import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 
+/// The core and its driver on real files.
 @Tag("seconds")
 final class ReplicaLifecycleTest {
 
@@ -36,7 +39,7 @@ final class ReplicaLifecycleTest {
     private ScriptedNode node;
     private LogState partition;
     private ReplicaFiles files;
-    private ReplicaLifecycle lifecycle;
+    private Optional<ScriptedNode.Running> running = Optional.empty();
 
     @BeforeAll
     static void listen(@TempDir Path certificates) throws IOException {
@@ -48,34 +51,36 @@ final class ReplicaLifecycleTest {
         node = new ScriptedNode(network, directory);
         partition = node.create(ID, "a", "b", "c");
         files = ReplicaFiles.of(directory, ID);
-        lifecycle = new ReplicaLifecycle(node.context, ID);
     }
 
     @AfterEach
     void stop() {
-        ScriptedNode.await(lifecycle.close(new Lane("close", 1, Duration.ZERO))::isDone);
+        running.ifPresent(ScriptedNode.Running::close);
+        running = Optional.empty();
     }
 
-    private void restart() {
-        stop();
-        lifecycle = new ReplicaLifecycle(node.context, ID);
+    // Starts the node, unless it runs.
+    private void runUntil(BooleanSupplier condition) {
+        running = running.or(() -> Optional.of(node.start(Duration.ZERO)));
+        ScriptedNode.await(condition);
     }
 
-    // The partition that it passes is out of date, as the reconciler's may be.
-    private void step() {
-        lifecycle.look(Optional.of(partition), 1);
-        ScriptedNode.await(() -> !lifecycle.isBusy());
+    private Optional<Replica> open() {
+        return running.orElseThrow().reconciler().replicas().stream().findAny();
+    }
+
+    private boolean hasNoFiles() {
+        return assertDoesNotThrow(() -> ReplicaFiles.ids(directory)).isEmpty();
     }
 
     private ReplicatedLog opened() {
-        ReplicatedLog opened = lifecycle.open().orElseThrow().log();
+        runUntil(() -> open().isPresent());
+        ReplicatedLog opened = open().orElseThrow().log();
         var _ = opened.consensus().awaitLeader(Duration.ofSeconds(30));
         return opened;
     }
 
     private void openWithARecord() {
-        step();
-        step();
         var _ = opened().append(Message.of("value").toEnvelope());
     }
 
@@ -93,52 +98,45 @@ final class ReplicaLifecycleTest {
     }
 
     private String problem() {
-        return lifecycle.report(false).getProblem();
+        return node.link.standing(ID).map(one -> one.report().getProblem()).orElse("");
     }
 
     @Test
-    void recordsItsTicketInTheCatalogueBeforeItOpens() throws IOException {
-        step();
+    void recordsItsTicketInTheCatalogue() throws IOException {
+        var _ = opened();
+
         assertThat(files.ticket()).contains(assigned().getTicket());
         assertThat(assigned().getPhase()).isEqualTo(Phase.PHASE_FOUNDER);
-        assertThat(lifecycle.open()).isEmpty();
-
-        step();
-        assertThat(lifecycle.report(false).getIsOpen()).isTrue();
         assertThat(files.isUnopened()).isFalse();
     }
 
     @Test
     void proposesTheSameTicketAgainAfterACrash() throws IOException {
         long ticket = files.newTicket();
-        step();
+        var _ = opened();
 
         assertThat(assigned().getTicket()).isEqualTo(ticket);
     }
 
     @Test
-    void staysClosedAfterAStopAndKeepsItsRecordsForTheNextStart() {
+    void keepsItsRecordsForTheNextStart() {
         openWithARecord();
         stop();
-        step();
-        assertThat(lifecycle.open()).isEmpty();
 
-        restart();
-        step();
         assertHasTheRecord();
     }
 
     @Test
     void wakesWaitingFetchesOnceTheReplicaIsClosed() {
         openWithARecord();
-        Partition replica = lifecycle.open().orElseThrow().partition();
+        Partition replica = open().orElseThrow().partition();
         var sawNoLeader = new AtomicBoolean();
         var _ =
                 replica.watch(() ->
                         sawNoLeader.compareAndSet(
                                 false, !replica.log().consensus().leadership().isSelf()));
         node.delete(partition);
-        step();
+        runUntil(this::hasNoFiles);
 
         assertThat(sawNoLeader).isTrue();
     }
@@ -146,62 +144,53 @@ final class ReplicaLifecycleTest {
     @Test
     void aReplicaThatHasLostItsFilesIsFencedUntilTheLeaderAdmitsIt() {
         assign(replica -> replica.setTicket(7));
-        step();
-        step();
-        assertThat(assigned().getPhase()).isEqualTo(Phase.PHASE_FENCED);
-        assertThat(lifecycle.open()).isEmpty();
+        runUntil(() -> assigned().getPhase() == Phase.PHASE_FENCED);
+        assertThat(open()).isEmpty();
 
         assign(replica -> replica.setPhase(Phase.PHASE_JOINING));
-        step();
-        assertThat(lifecycle.open()).isPresent();
+        runUntil(() -> open().isPresent());
     }
 
     @Test
     void aLeavingReplicaDoesNotReplaceLostFiles() {
         assign(replica -> replica.setTicket(7).setIsLeaving(true));
-        step();
+        runUntil(() -> problem().equals("it has lost its files, and is leaving"));
 
-        assertThat(problem()).isEqualTo("it has lost its files, and is leaving");
         assertThat(files.directory()).doesNotExist();
     }
 
     @Test
     void aReplicaWhoseMoveWasCancelledIsOpenOnlyWhileNoOtherNodeLeads() {
-        step();
+        var _ = opened();
         assign(replica -> replica.setPhase(Phase.PHASE_JOINING).setIsLeaving(true));
         node.peerLeads(partition, true);
-        step();
-        assertThat(lifecycle.open()).isEmpty();
+        runUntil(() -> open().isEmpty());
 
         node.peerLeads(partition, false);
-        step();
-        assertThat(lifecycle.open()).isPresent();
+        runUntil(() -> open().isPresent());
     }
 
     @Test
     void setsCorruptFilesAsideOnlyWhenAnotherNodeLeads() throws IOException {
         openWithARecord();
-        restart();
+        stop();
         Files.delete(files.directory().resolve("vote"));
-        step();
+        runUntil(() -> !problem().isEmpty());
         assertThat(problem()).contains("no other replica is the leader", "'vote' is missing");
         assertThat(files.hasLog()).isTrue();
 
+        stop(); // skips the pause after a failure
         node.peerLeads(partition, true);
-        restart(); // skips the pause after a failure
-        step();
-        step();
+        runUntil(() -> assigned().getPhase() == Phase.PHASE_FENCED);
         assertThat(files.aside().resolve("log")).isNotEmptyDirectory();
-        assertThat(assigned().getPhase()).isEqualTo(Phase.PHASE_FENCED);
     }
 
     @Test
     void deletesItsFilesWhenTheReplicaHasMovedAway() {
         openWithARecord();
         node.change(partition, now -> now.toBuilder().removeCopies(0).build());
-        step();
+        runUntil(this::hasNoFiles);
 
-        assertThat(lifecycle.isDeleted()).isTrue();
         assertThat(ReplicaFiles.root(directory)).isEmptyDirectory();
     }
 
@@ -212,12 +201,11 @@ final class ReplicaLifecycleTest {
         Change.Builder deletion = Change.newBuilder().setFormat(ClusterFormat.ALLOCATED_IDS);
         node.commit(Catalogue.command(deletion.addDelete(node.current(twin)).build()));
         openWithARecord();
-        restart();
+        stop();
 
         node.delete(partition);
-        step();
+        runUntil(this::hasNoFiles);
 
-        assertThat(lifecycle.isDeleted()).isTrue();
         assertThat(ReplicaFiles.root(directory)).isEmptyDirectory();
     }
 
@@ -225,22 +213,22 @@ final class ReplicaLifecycleTest {
     void keepsItsFilesAfterARecoveryOnAnotherNodeUntilThePartitionIsDeleted() {
         openWithARecord();
         node.change(partition, now -> Catalogue.seeded(now, "b"));
-        step();
+        runUntil(() -> Files.notExists(files.directory()));
         assertThat(files.aside().resolve("log")).isNotEmptyDirectory();
 
+        stop();
         node.delete(partition);
-        restart();
-        step();
+        runUntil(this::hasNoFiles);
         assertThat(ReplicaFiles.root(directory)).isEmptyDirectory();
     }
 
     @Test
     void keepsTheFilesOfAPartitionThatTheCatalogueMayHaveLostInAConflict() throws IOException {
         openWithARecord();
-        restart();
+        stop();
         Files.createDirectory(directory.resolve("conflict-1"));
         node.delete(partition);
-        step();
+        runUntil(this::hasNoFiles);
 
         assertThat(Path.of(files.directory() + ".conflict-1", "log")).isNotEmptyDirectory();
     }
@@ -249,10 +237,8 @@ final class ReplicaLifecycleTest {
     void seedsANewGenerationWithItsRecords() {
         openWithARecord();
         node.change(partition, now -> Catalogue.seeded(now, "a"));
-        step();
-        step();
+        runUntil(() -> assigned().getPhase() == Phase.PHASE_VOTER);
 
-        assertThat(assigned().getPhase()).isEqualTo(Phase.PHASE_VOTER);
         assertThat(node.current(partition).getRecoveries(0).getEnd()).isEqualTo(1);
         assertHasTheRecord();
     }
@@ -260,7 +246,7 @@ final class ReplicaLifecycleTest {
     @Test
     void aSeedWithoutFilesSaysWhatToDo() {
         node.change(partition, now -> Catalogue.seeded(now, "a"));
-        step();
+        runUntil(() -> !problem().isEmpty());
 
         assertThat(problem()).contains("copy another replica's files into logs/0000000000000001");
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import proglog.BackgroundThread;
 import proglog.Bytes;
 import proglog.OutcomeUnknownException;
 import proglog.consensus.ClusterNode;
@@ -32,8 +33,8 @@ import proglog.observability.Telemetry;
 /// commits at once, and the test decides what the node `b` reports.
 final class ScriptedNode {
 
-    final Agenda agenda = new Agenda();
-    final Catalogue catalogue = new Catalogue(agenda::wakeUp);
+    final CoreLink link = new CoreLink();
+    final Catalogue catalogue = new Catalogue(link::wakeUp);
     final ReplicaContext context;
 
     private final String reporter;
@@ -81,11 +82,29 @@ final class ScriptedNode {
                         new DiskAdmission(),
                         Telemetry.off(),
                         NamedLogs.Backups.NONE::serve,
-                        new Lanes(),
                         new AtomicReference<>(""),
                         new AtomicReference<>(Map.of()),
                         _ -> Map.of(),
-                        agenda);
+                        link);
+    }
+
+    /// The node's reconciler with its thread.
+    record Running(Reconciler reconciler, BackgroundThread thread) implements AutoCloseable {
+
+        @Override
+        public void close() {
+            thread.close();
+            reconciler.close();
+        }
+    }
+
+    /// Starts a reconciler, whose core learns the last report as after a poll.
+    Running start(Duration replaceAfter) {
+        Reconciler reconciler = new Reconciler(context, replaceAfter);
+        link.publish(new Standing.OfNode(false, false, false, Map.of()));
+        link.awake().forEach(id -> link.publish(id, Optional.empty()));
+        context.reports().poll();
+        return new Running(reconciler, BackgroundThread.start("reconciler", reconciler::run));
     }
 
     private Object call(String method, Object[] arguments, String address) {

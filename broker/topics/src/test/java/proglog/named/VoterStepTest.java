@@ -47,8 +47,7 @@ final class VoterStepTest {
                 new ReplicaSet(
                         partition.build(),
                         name -> Optional.of(open).filter(_ -> !down.contains(name)));
-        return VoterStep.next(
-                replicas, voters, name -> Optional.of(node(name)), name -> !down.contains(name));
+        return VoterStep.next(replicas, voters, name -> Optional.of(node(name)));
     }
 
     @Test

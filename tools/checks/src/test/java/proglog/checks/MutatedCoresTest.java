@@ -21,7 +21,7 @@ final class MutatedCoresTest {
 
     @ParameterizedTest
     @CsvSource({
-        "broker/topics, access groups pacing transactions",
+        "broker/topics, access decisions groups transactions",
         "broker/kafka, epochs groups permissions transactions"
     })
     void eachClassOfACoreIsMutatedOrExcludedByName(String directory, String cores)

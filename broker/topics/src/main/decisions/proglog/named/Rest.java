@@ -31,10 +31,17 @@ record Rest(ReplicaSet replicas, String node, CopyReport own) {
                 && !own.getIsOrphaned()
                 && !own.getIsBehind()
                 && !own.getNeedsEntry()
+                && isReported()
                 && Assignments.voters(replicas.partition()).contains(node)
                 && openPeers().stream()
                         .allMatch(other -> replicas.report(other).getTerm() <= own.getTerm())
                 && (own.getLeads() ? haveFollowersSettled() : hasLeaderSettled());
+    }
+
+    // The replica's other decisions rely on its report, whose changes cause no look.
+    private boolean isReported() {
+        CopyReport said = replicas.report(node);
+        return replicas.works(node) && !said.getIsBehind() && said.getLeads() == own.getLeads();
     }
 
     private List<String> openPeers() {

@@ -21,16 +21,11 @@ final class ElectionTurns {
 
     private static final long NANOS_PER_OTHER_PARTITION = Duration.ofMillis(25).toNanos();
 
-    private long term;
+    private long term = -1;
     private Optional<Long> termSince = Optional.empty(); // empty if it was opened in that term
     private Optional<Long> countedUntil = Optional.empty(); // empty without an agreement
     private long waitedNanos; // since the first turn began, by a clock that many elections slow
     private int elections; // that this replica has begun since then
-
-    /// @param term in which the replica was opened
-    ElectionTurns(long term) {
-        this.term = term;
-    }
 
     /// The partition has a leader, or too few replicas say that it has none.
     void disagree() {
@@ -42,31 +37,33 @@ final class ElectionTurns {
     /// Records that the replica is in the term `current` at `nanos`.
     void see(long current, long nanos) {
         if (current != term) {
+            termSince = term < 0 ? Optional.empty() : Optional.of(nanos);
             term = current;
-            termSince = Optional.of(nanos);
         }
     }
 
-    /// Whether the replica starts an election at `nanos`.
+    /// How many nanoseconds the replica has yet to wait; 0 if it starts an election at `nanos`.
     ///
     /// @param place its place among the replicas that may be candidates, from 0
     /// @param leaderless how many of the node's partitions need a leader
-    boolean takeTurn(int place, long leaderless, long nanos) {
+    long takeTurn(int place, long leaderless, long nanos) {
         long turnNanos = TURN_NANOS + Math.max(0, leaderless - 1) * NANOS_PER_OTHER_PARTITION;
         long counted = countedUntil.orElse(nanos + (term == 0 ? 0 : FIRST_TURN_NANOS));
         countedUntil = Optional.of(nanos - counted < 0 ? counted : nanos);
         if (nanos - counted < 0) {
-            return false;
+            return counted - nanos;
         }
         waitedNanos += (long) ((nanos - counted) * ((double) TURN_NANOS / turnNanos));
         // Each round takes longer, because an election on a busy machine may need more than one
         // turn.
         long round = (long) Assignments.REPLICATION_FACTOR * elections * (elections + 1) / 2;
         long turn = place * (elections + 1L) + round;
-        boolean isDue =
-                waitedNanos >= turn * TURN_NANOS
-                        && termSince.filter(heard -> nanos - heard < turnNanos).isEmpty();
-        elections += isDue ? 1 : 0;
-        return isDue;
+        long left = Math.ceilDiv(turn * TURN_NANOS - waitedNanos, 1_000_000);
+        long wait =
+                Math.max(
+                        Math.max(0, left) * Math.ceilDiv(1_000_000 * turnNanos, TURN_NANOS),
+                        termSince.map(heard -> heard + turnNanos - nanos).orElse(0L));
+        elections += wait == 0 ? 1 : 0;
+        return wait;
     }
 }

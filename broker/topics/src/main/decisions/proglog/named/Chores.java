@@ -1,0 +1,91 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import proglog.consensus.ClusterNode;
+import proglog.named.Step.Chore;
+import proglog.named.Step.Lane;
+import proglog.named.v1.NodeReport;
+
+/// Decides the steps that concern the whole node. On the leader of the default log, one of them
+/// keeps the replicas on the nodes of the cluster: a partition has three replicas there, or one on
+/// each node. Not thread-safe.
+final class Chores {
+
+    private static final long REASSIGN = Chore.values().length; // the number of that chore
+    private static final Duration RETRY = Duration.ofMillis(100);
+    private static final Duration WHILE_STUCK = Duration.ofSeconds(2);
+
+    private final NodeView view;
+    private final Lanes lanes;
+    private final Duration replaceAfter;
+    private final Map<Long, Long> pauses = new HashMap<>(); // until when, by the chore's number
+    private boolean hasListed;
+    private List<String> wholeOn = List.of(); // the members that have all replicas, if known
+
+    Chores(NodeView view, Lanes lanes, Duration replaceAfter) {
+        this.view = view;
+        this.lanes = lanes;
+        this.replaceAfter = replaceAfter;
+    }
+
+    /// The catalogue has changed.
+    void changed() {
+        wholeOn = List.of();
+    }
+
+    void tick(NodeEvent.Tick tick, boolean isPeriod) {
+        pauses.values().removeIf(until -> until <= view.now);
+        offer(Chore.LOAD, !view.isCurrent);
+        offer(Chore.LIST_FILES, view.isCurrent && !hasListed && view.all.getPlacement() != 0);
+        offer(Chore.REGISTER, view.isCurrent && tick.mustRegister());
+        if (isPeriod) {
+            offer(Chore.FETCH_CATALOGUE, view.reports.values().stream().anyMatch(this::isAhead));
+            if (view.isCurrent && tick.leadsCluster() && !pauses.containsKey(REASSIGN)) {
+                reassign(view.members.stream().map(ClusterNode::name).toList());
+            }
+        }
+    }
+
+    private boolean isAhead(NodeReport report) {
+        return report.getPlacement() > view.all.getPlacement()
+                || report.getRegistryRevision() > view.all.getRegistry().getRevision();
+    }
+
+    private void offer(Chore chore, boolean isDue) {
+        long number = chore.ordinal();
+        if (isDue && !pauses.containsKey(number)) {
+            lanes.offer(Lane.CHORES, number, chore, Urgency.NONE);
+        }
+    }
+
+    private void reassign(List<String> members) {
+        if (members.equals(wholeOn) || Replacement.isNeedless(view.all, members)) {
+            wholeOn = members;
+            return;
+        }
+        SortedSet<String> lost = new TreeSet<>(NodeEntries.holders(view.all));
+        lost.removeIf(name ->
+                replaceAfter.isZero()
+                        || members.contains(name)
+                        || !view.isSilentFor(name, replaceAfter));
+        lanes.offer(Lane.CHORES, REASSIGN, new Step.Reassign(lost), Urgency.NONE);
+    }
+
+    void ended(Step step, Step.Result result) {
+        hasListed |= result instanceof Step.Listed;
+        if (result instanceof Step.Failed || step.work() == Chore.REGISTER) {
+            pauses.put(step.id(), view.after(step.id() == REASSIGN ? WHILE_STUCK : RETRY));
+        }
+    }
+
+    /// When the first pause ends.
+    long nextNanos() {
+        return pauses.isEmpty() ? Long.MAX_VALUE : Collections.min(pauses.values());
+    }
+}

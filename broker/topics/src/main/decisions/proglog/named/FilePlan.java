@@ -1,0 +1,126 @@
+package proglog.named;
+
+import java.util.Optional;
+import proglog.named.Step.FileChange;
+import proglog.named.Step.Work;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+
+/// Decides the next step that makes the `files` of a closed replica match the catalogue. A replica
+/// opens only with the ticket that the catalogue has, and no step deletes what may be the last
+/// files with an acknowledged record. Immutable.
+///
+/// @param partition empty if it is deleted
+/// @param own empty unless the catalogue places a replica on this node
+/// @param damage why the replica could not be opened with these files
+/// @param wasShared whether several partitions have had this id
+/// @param wasOpen whether this process has had the replica open
+record FilePlan(
+        FileView files,
+        Optional<LogState> partition,
+        Optional<CopyState> own,
+        Optional<String> damage,
+        boolean wasShared,
+        boolean wasOpen) {
+
+    /// The next step; empty while the replica must wait for the catalogue.
+    Optional<Work> next() {
+        return separation()
+                .map(this::change)
+                .or(() -> own.isEmpty() ? Optional.of(change(removal())) : advance(own.get()));
+    }
+
+    private Optional<Work> advance(CopyState replica) {
+        LogState wanted = partition.orElseThrow();
+        boolean isClaimed =
+                files.ticket() != 0
+                        && files.ticket() == replica.getTicket()
+                        && (files.hasLog() || files.isUnopened());
+        if (replica.getPhase() == Phase.PHASE_SEED) {
+            return Optional.of(new Step.Seed(wanted));
+        } else if (!isClaimed && !replica.getIsLeaving()) {
+            return Optional.of(claim(wanted, replica));
+        } else if (isClaimed && replica.getPhase() != Phase.PHASE_FENCED) {
+            return Optional.of(open(wanted, replica));
+        }
+        return Optional.empty();
+    }
+
+    // Only a founder that has never had a ticket is known never to have voted. A ticket whose
+    // proposal is in doubt is proposed again, because the first proposal may still be committed.
+    private Work claim(LogState wanted, CopyState replica) {
+        if (files.ticket() != 0 && files.ticket() != replica.getTicket() && !files.hasLog()) {
+            return new Step.StoreClaim(PartitionEdit.claim(wanted, replica, files.ticket()));
+        }
+        return change(mayBeLast() ? FileChange.KEEP_LAST : FileChange.NEW_TICKET);
+    }
+
+    private Work open(LogState wanted, CopyState replica) {
+        if (wasShared && !files.isSeparated()) {
+            return change(FileChange.MARK_SEPARATED);
+        }
+        Optional<String> corruption =
+                files.hasConflictNote()
+                        ? Optional.of("a leader lacked entries that are committed here")
+                        : files.hasDamageNote()
+                                ? Optional.of("the engine has found corruption")
+                                : damage;
+        if (corruption.isEmpty()) {
+            return new Step.Open(wanted, replica, wanted.getCopiesCount() > 1);
+        }
+        boolean isLast = files.hasConflictNote() && files.hasLog();
+        return new Step.OnFiles(
+                isLast ? FileChange.KEEP_LAST : FileChange.SET_ASIDE_CORRUPT,
+                partition,
+                corruption.get());
+    }
+
+    // The replica of an earlier generation may have records that the recovered partition lacks.
+    private FileChange removal() {
+        if (mayBeLast()) {
+            return FileChange.KEEP_LAST;
+        } else if (partition.isEmpty()) {
+            return FileChange.DELETE_ALL;
+        }
+        boolean isFormer =
+                files.hasLog()
+                        && files.ticket() != 0
+                        && !files.group().equals(Assignments.group(partition.get()));
+        return isFormer ? FileChange.SET_ASIDE_FORMER : FileChange.DELETE;
+    }
+
+    // After a conflict in the default log, the catalogue may have lost the partition itself, or the
+    // fact that this node has a replica of it.
+    private boolean mayBeLast() {
+        return files.hasLog()
+                && (files.hasConflictNote() || (!wasOpen && files.hadClusterConflict()));
+    }
+
+    // Under an id that was shared, only the files with the partition's ticket stay, and none is
+    // deleted. An earlier version has set the files of one partition aside when it opened the
+    // other,
+    // so they return from there. A restore has chosen the files of a seed, and dropped the tickets.
+    private Optional<FileChange> separation() {
+        if (!wasShared || own.filter(one -> one.getPhase() == Phase.PHASE_SEED).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<FileView> aside = files.aside().filter(one -> !one.isSeparated());
+        boolean areForeign = !files.isSeparated() && !isOwn(files);
+        if (areForeign && files.ticket() != 0 && aside.filter(this::isOwn).isPresent()) {
+            return Optional.of(FileChange.TAKE_BACK);
+        } else if (areForeign && files.hasLog()) {
+            return Optional.of(FileChange.KEEP_SHARED);
+        }
+        return aside.map(_ -> FileChange.KEEP_SHARED_ASIDE);
+    }
+
+    private boolean isOwn(FileView some) {
+        return some.ticket() != 0
+                && own.filter(one -> one.getTicket() == some.ticket()).isPresent();
+    }
+
+    private Work change(FileChange change) {
+        return new Step.OnFiles(change, partition, "");
+    }
+}

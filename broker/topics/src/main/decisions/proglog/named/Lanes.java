@@ -1,0 +1,135 @@
+package proglog.named;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import proglog.named.Step.Lane;
+import proglog.named.Step.Work;
+
+/// Decides which steps are in flight: a limited number in each lane, and the most urgent first. Not
+/// thread-safe.
+///
+/// Under overload, a thousand steps at once would all time out, and begin again. A few at a time
+/// finish. A step that outlasts its lane's patience no longer counts, so that steps which hang stop
+/// no others.
+final class Lanes {
+
+    private record Place(Urgency urgency, long number) {}
+
+    private static final Comparator<Place> ORDER =
+            Comparator.comparing(Place::urgency).reversed().thenComparingLong(Place::number);
+
+    private static final class Line {
+        final NavigableMap<Place, Step> waiting = new TreeMap<>(ORDER);
+        final Map<Long, Place> places = new HashMap<>(); // by id
+        final SequencedMap<Long, Long> running = new LinkedHashMap<>(); // by id, since when
+    }
+
+    private final List<Line> lines = Stream.of(Lane.values()).map(_ -> new Line()).toList();
+    private final int narrowest;
+    private int filesWidth;
+    private boolean isHeld;
+    private long offers;
+
+    Lanes(int cpus) {
+        this.narrowest = Math.min(cpus + 1, Lane.FILES.width);
+        this.filesWidth = narrowest;
+    }
+
+    private Line line(Lane lane) {
+        return lines.get(lane.ordinal());
+    }
+
+    /// Lets `work` wait in place of what waits for `id`, unless a step runs for it.
+    void offer(Lane lane, long id, Work work, Urgency urgency) {
+        Line line = line(lane);
+        if (!line.running.containsKey(id)) {
+            Place before = line.places.get(id);
+            Place place = new Place(urgency, before == null ? offers++ : before.number());
+            cancel(lane, id);
+            line.places.put(id, place);
+            line.waiting.put(place, new Step(lane, id, work));
+        }
+    }
+
+    /// Drops the step that waits for `id`.
+    void cancel(Lane lane, long id) {
+        Place place = line(lane).places.remove(id);
+        if (place != null) {
+            line(lane).waiting.remove(place);
+        }
+    }
+
+    /// Begins the steps for which there is room.
+    void begin(long nanos, Consumer<Step> begun) {
+        for (Lane lane : Lane.values()) {
+            Line line = line(lane);
+            while (!line.waiting.isEmpty() && hasRoom(lane, nanos)) {
+                Step step = line.waiting.pollFirstEntry().getValue();
+                line.places.remove(step.id());
+                line.running.put(step.id(), nanos);
+                begun.accept(step);
+            }
+        }
+    }
+
+    private boolean hasRoom(Lane lane, long nanos) {
+        if ((lane == Lane.FILES && isHeld) || (lane == Lane.BALANCE && areRecovering())) {
+            return false;
+        }
+        int width = lane == Lane.FILES ? filesWidth : lane.width;
+        SequencedMap<Long, Long> running = line(lane).running;
+        return running.size() < width
+                || running.sequencedValues().reversed().stream()
+                        .limit(width)
+                        .anyMatch(began -> nanos - began >= lane.patienceNanos);
+    }
+
+    void end(Step step) {
+        line(step.lane()).running.remove(step.id());
+    }
+
+    void hold(boolean holds) {
+        isHeld = holds;
+    }
+
+    /// Opening needs the CPUs. While the node's requests wait for one, more steps would only delay
+    /// them.
+    void adapt(boolean isLate) {
+        if (!line(Lane.FILES).waiting.isEmpty()) {
+            filesWidth =
+                    Math.clamp(
+                            isLate ? filesWidth / 2 : filesWidth + 1, narrowest, Lane.FILES.width);
+        }
+    }
+
+    boolean runs(Lane lane, long id) {
+        return line(lane).running.containsKey(id);
+    }
+
+    /// Whether more steps wait than can ever run at once.
+    boolean isCrowded(Lane lane) {
+        return line(lane).waiting.size() > lane.width;
+    }
+
+    private boolean isBusy(Lane lane) {
+        return !line(lane).waiting.isEmpty() || !line(lane).running.isEmpty();
+    }
+
+    /// Whether further replicas are about to be opened or elected.
+    boolean areStartingReplicas() {
+        return isBusy(Lane.FILES) || isBusy(Lane.CLAIMS) || isBusy(Lane.ELECTIONS);
+    }
+
+    /// Whether the node has more urgent work than to move leaders.
+    boolean areRecovering() {
+        return isCrowded(Lane.FILES) || isBusy(Lane.ELECTIONS) || isCrowded(Lane.VOTERS);
+    }
+}

@@ -1,0 +1,296 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.Optional;
+import proglog.named.ReplicaLife.Closed;
+import proglog.named.ReplicaLife.Corrupt;
+import proglog.named.ReplicaLife.Deleted;
+import proglog.named.ReplicaLife.Failed;
+import proglog.named.ReplicaLife.Inspected;
+import proglog.named.ReplicaLife.Opened;
+import proglog.named.ReplicaLife.Waiting;
+import proglog.named.Step.FileChange;
+import proglog.named.Step.Lane;
+import proglog.named.Step.Work;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.LogState;
+
+/// Leads this node's replica of one partition through its [ReplicaLife], with one step at a time.
+/// Not thread-safe.
+final class Lifecycle {
+
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(3);
+    private static final Duration LATEST_ALARM = Duration.ofHours(1); // clocks may be corrected
+
+    private final long id;
+    private final NodeContext node;
+    private final NodeView view;
+    private final Lanes lanes;
+    private final Agenda agenda;
+    private ReplicaLife life = new Closed();
+    private Optional<Standing> published = Optional.empty();
+    private Urgency raised = Urgency.NONE; // until the replica rests
+    private String problem = ""; // of the last failure, also while the step is retried
+    private boolean hasBegun;
+    private boolean wasOpen;
+    private boolean wasShared;
+    private boolean isResting;
+    private boolean isAlarmEarly;
+
+    Lifecycle(long id, NodeContext node) {
+        this.id = id;
+        this.node = node;
+        this.view = node.view();
+        this.lanes = node.lanes();
+        this.agenda = node.agenda();
+    }
+
+    ReplicaLife life() {
+        return life;
+    }
+
+    private Optional<OpenReplica> open() {
+        return life instanceof Opened(var replica) ? Optional.of(replica) : Optional.empty();
+    }
+
+    private Optional<LogState> wanted() {
+        return view.partition(id).filter(view::isHere);
+    }
+
+    private Optional<CopyState> own() {
+        return view.partition(id).flatMap(partition -> Assignments.on(partition, view.self));
+    }
+
+    /// Something has changed that may concern the replica.
+    void touch() {
+        wasShared |= view.shared.wasEverShared(id);
+        if (isRunning()) {
+            publish();
+        } else if (life instanceof Opened(var replica) && mayStayOpen(replica)) {
+            lanes.cancel(Lane.FILES, id);
+            agenda.add(id, urgency() == Urgency.IN_USE || (view.isStopping && !isResting));
+            if (replica.endRest()) {
+                publish();
+            }
+        } else {
+            Optional<Work> work = next();
+            Lane lane = work.orElse(null) instanceof Step.StoreClaim ? Lane.CLAIMS : Lane.FILES;
+            for (Lane other : NodeContext.REPLICA_LANES) {
+                if (work.isEmpty() || other != lane) {
+                    lanes.cancel(other, id);
+                }
+            }
+            Urgency least = hasBegun ? Urgency.BEGUN : Urgency.NONE;
+            work.ifPresent(step -> lanes.offer(lane, id, step, urgency().atLeast(least)));
+            agenda.handingOver.remove(id);
+            publish();
+        }
+    }
+
+    private boolean isRunning() {
+        return lanes.runs(Lane.FILES, id) || lanes.runs(Lane.CLAIMS, id);
+    }
+
+    private boolean mayStayOpen(OpenReplica replica) {
+        return wanted().filter(replica::matches).isPresent() && !mustStayClosed();
+    }
+
+    // The leader changes no other voter while it waits for a withdrawn replica to catch up, and
+    // gives up only on a node that does not respond. Without a leader, its vote may be needed.
+    private boolean mustStayClosed() {
+        return view.shared.isShared(id)
+                || (own().filter(Assignments::isWithdrawn).isPresent() && isLedByAnother());
+    }
+
+    private boolean isLedByAnother() {
+        return wanted().flatMap(partition -> view.replicas(partition).leader())
+                .filter(leader -> !leader.name().equals(view.self))
+                .isPresent();
+    }
+
+    private Optional<Work> next() {
+        if (mustStayClosed() && (life instanceof Inspected || life instanceof Corrupt)) {
+            life = new Closed(); // the files may change during a long wait
+        }
+        return switch (life) {
+            case Opened _ -> Optional.of(new Step.Close());
+            case Closed _ -> inspect(true);
+            case Waiting(var partition) -> inspect(!wanted().equals(Optional.of(partition)));
+            case Failed(long retryNanos) -> inspect(view.now >= retryNanos);
+            case Inspected(var files) -> plan(files, Optional.empty());
+            case Corrupt(var files, var damage) -> plan(files, Optional.of(damage));
+            case Deleted _ -> Optional.empty();
+        };
+    }
+
+    private Optional<Work> inspect(boolean isDue) {
+        return isDue && !mustStayClosed()
+                ? Optional.of(new Step.OnFiles(FileChange.NONE, view.partition(id), ""))
+                : Optional.empty();
+    }
+
+    // A leader without this replica has every acknowledged record. Until there is such a leader,
+    // corrupt files may be the only files with some record.
+    private Optional<Work> plan(FileView files, Optional<String> damage) {
+        Optional<Work> work =
+                new FilePlan(files, view.partition(id), own(), damage, wasShared, wasOpen).next();
+        if (work.isEmpty()) {
+            life = new Waiting(wanted().orElseThrow());
+            problem = "";
+        } else if (work.get() instanceof Step.OnFiles(_, var partition, String corruption)
+                && !corruption.isEmpty()
+                && (partition.orElseThrow().getCopiesCount() < Assignments.REPLICATION_FACTOR
+                        || !isLedByAnother())) {
+            fail("its files are corrupt, and no other replica is the leader: " + corruption);
+            return Optional.empty();
+        }
+        return work;
+    }
+
+    private void fail(String reason) {
+        if (!reason.equals(problem)) {
+            node.act(new NodeAction.Warn(id, reason));
+        }
+        problem = reason;
+        hasBegun = false;
+        life = new Failed(view.after(AFTER_FAILURE));
+        agenda.alarm(id, view.after(AFTER_FAILURE));
+    }
+
+    void ended(Step step, Step.Result result) {
+        if (step.lane() == Lane.FILES || step.lane() == Lane.CLAIMS) {
+            hasBegun = true;
+            switch (result) {
+                case Step.Failed(String reason) -> fail(reason);
+                case Step.Corrupt(var files, var damage) -> life = new Corrupt(files, damage);
+                case Step.Found(var files) -> life = found((Step.OnFiles) step.work(), files);
+                case Step.Done _, Step.Listed _ -> done(step.work());
+            }
+        } else if (life instanceof Opened(var replica) && !replica.ended(step, result)) {
+            publish();
+            return;
+        }
+        touch();
+    }
+
+    // The catalogue may have changed during a removal.
+    private ReplicaLife found(Step.OnFiles step, FileView files) {
+        boolean isGone =
+                switch (step.change()) {
+                    case DELETE, SET_ASIDE_FORMER -> view.partition(id).isPresent();
+                    default -> step.change() == FileChange.DELETE_ALL;
+                };
+        return isGone && wanted().isEmpty() ? new Deleted() : new Inspected(files);
+    }
+
+    private void done(Work work) {
+        Optional<String> failure = open().flatMap(OpenReplica::failure);
+        if (failure.isPresent() && wanted().isPresent()) {
+            fail(failure.get());
+        } else if (work instanceof Step.Open(var partition, var replica, _)) {
+            life = new Opened(new OpenReplica(node, partition, replica.getTicket()));
+            wasOpen = true;
+            problem = "";
+        } else if (!(work instanceof Step.StoreClaim)) {
+            life = new Closed();
+        }
+    }
+
+    /// The node stops. A replica that is awake may have become the leader since its last look.
+    void handOver() {
+        if (!isRunning() && open().filter(replica -> !isResting || replica.leads()).isPresent()) {
+            agenda.handingOver.add(id);
+            touch();
+        }
+    }
+
+    void raise(Urgency urgency) {
+        if (raised.compareTo(urgency) < 0) {
+            raised = urgency;
+            touch();
+        }
+    }
+
+    // How soon clients need the partition, as far as any of its replicas knows.
+    private Urgency urgency() {
+        return wanted().map(partition -> raised.among(view.replicas(partition))).orElse(raised);
+    }
+
+    /// An early alarm of a resting replica only makes the driver read the clock.
+    void alarm() {
+        if (isResting && !isAlarmEarly) {
+            node.act(new NodeAction.Wake(id));
+        }
+        touch();
+    }
+
+    /// It is the replica's turn in a pass.
+    void look() {
+        if (!isRunning() && open().filter(this::mayStayOpen).isPresent()) {
+            agenda.alarm(id, view.after(agenda.period(urgency())));
+            node.act(new NodeAction.Observe(wanted().orElseThrow()));
+        }
+    }
+
+    void observed(RaftView raft) {
+        if (!(life instanceof Opened(var replica))) {
+            return;
+        }
+        boolean hasGrown = replica.see(raft);
+        if (!mayStayOpen(replica)) {
+            touch();
+            return;
+        }
+        raised = hasGrown ? Urgency.IN_USE : raised;
+        Urgency urgency = urgency();
+        if (replica.decide(wanted().orElseThrow(), urgency) && !hasGrown) {
+            node.act(new NodeAction.Quiesce(id, Rest.idle(urgency)));
+        } else {
+            if (raft.report().getIsQuiescent()) {
+                node.act(new NodeAction.Wake(id));
+            }
+            quiesced(false, Optional.empty());
+        }
+    }
+
+    void quiesced(boolean isQuiescent, Optional<Duration> alarm) {
+        isResting = isQuiescent;
+        if (isQuiescent) {
+            raised = Urgency.NONE;
+            isAlarmEarly = alarm.filter(left -> left.compareTo(LATEST_ALARM) > 0).isPresent();
+            agenda.cancelAlarm(id);
+            alarm.ifPresent(
+                    left -> agenda.alarm(id, view.after(isAlarmEarly ? LATEST_ALARM : left)));
+            open().ifPresent(OpenReplica::rest);
+        }
+        publish();
+    }
+
+    private void publish() {
+        isResting &= life instanceof Opened;
+        Optional<Standing> now =
+                open().map(replica -> replica.standing(raised, isResting))
+                        .or(() -> wanted().map(this::closed));
+        boolean exists = !(life instanceof Deleted);
+        Agenda.put(agenda.awake, id, exists && !isResting);
+        Agenda.put(agenda.leaderless, id, open().map(OpenReplica::isOrphaned).orElse(exists));
+        Agenda.put(agenda.inLine, id, open().filter(OpenReplica::isInLine).isPresent());
+        if (!now.equals(published)) {
+            if (Standing.isNews(published, now)) {
+                agenda.addNews(urgency() == Urgency.IN_USE);
+            }
+            published = now;
+            node.act(new NodeAction.Publish(id, now));
+        }
+    }
+
+    private Standing closed(LogState partition) {
+        boolean isLost = life instanceof Waiting && own().filter(Assignments::votes).isPresent();
+        String why = isLost ? "it has lost its files, and is leaving" : problem;
+        CopyReport.Builder report = CopyReport.newBuilder().setUrgency(raised.reported());
+        report.setProblem(view.shared.problem(id).orElse(why));
+        return new Standing(
+                Assignments.group(partition), report.build(), SyncMark.NEVER, true, false);
+    }
+}

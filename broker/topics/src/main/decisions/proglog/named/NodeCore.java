@@ -1,0 +1,244 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import proglog.named.Step.Chore;
+import proglog.named.Step.Lane;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.NodeReport;
+
+/// The decisions of one node: each [NodeEvent] changes its state, and gives the [NodeAction]s that
+/// follow. An event costs time only for the replicas that it concerns. Not thread-safe.
+final class NodeCore {
+
+    private static final Duration ELECTION_POLL = Duration.ofMillis(50);
+    private static final Duration ELECTIONS = Duration.ofSeconds(3);
+    private static final Duration STANDSTILL = Duration.ofSeconds(20);
+    private static final int FEW = 4;
+
+    private final NodeView view;
+    private final Lanes lanes;
+    private final Agenda agenda;
+    private final NodeContext node;
+    private final Chores chores;
+    private final SortedMap<Long, Lifecycle> replicas = new TreeMap<>();
+    private long periodNanos; // when the next period begins
+    private long polledNanos;
+    private int leaderless; // after the last event
+    private int mostLeaderless; // since the candidates have last counted their turns
+    private long electionsNanos; // until then some elections have just begun
+    private long recoveryNanos; // until then the node recovers
+
+    /// @param replaceAfter how long a node that is not a voter may be silent before its replicas
+    ///   are replaced; zero means forever
+    NodeCore(String self, Duration electionTimeout, Duration replaceAfter, int cpus) {
+        this.view = new NodeView(self);
+        this.lanes = new Lanes(cpus);
+        this.agenda = new Agenda(lanes);
+        this.node = new NodeContext(electionTimeout, view, lanes, agenda, new ArrayList<>());
+        this.chores = new Chores(view, lanes, replaceAfter);
+    }
+
+    /// @param nanos since any earlier moment
+    List<NodeAction> handle(long nanos, NodeEvent event) {
+        view.now = nanos;
+        switch (event) {
+            case NodeEvent.Tick tick -> tick(tick);
+            case NodeEvent.CatalogueChanged(var all, var shared) -> changed(all, shared);
+            case NodeEvent.Reported reported -> reported(reported);
+            case NodeEvent.RaftChanged(long id) -> with(id, Lifecycle::touch);
+            case NodeEvent.Observed(long id, var raft) -> with(id, one -> one.observed(raft));
+            case NodeEvent.Quiesced(long id, boolean isQuiescent, var alarm) ->
+                    with(id, one -> one.quiesced(isQuiescent, alarm));
+            case NodeEvent.Asked(long id, var urgency) -> with(id, one -> one.raise(urgency));
+            case NodeEvent.Ended(var step, var result) -> ended(step, result);
+            case NodeEvent.Probed(boolean isLate) -> lanes.adapt(isLate);
+            case NodeEvent.Held(boolean isHeld) -> lanes.hold(isHeld);
+            case NodeEvent.DiskChanged(boolean isFull) -> {
+                view.isDiskFull = isFull;
+                touch(replicas.keySet());
+            }
+            case NodeEvent.Stopping _ -> {
+                view.isStopping = true;
+                replicas.values().forEach(Lifecycle::handOver);
+            }
+        }
+        countLeaderless();
+        lanes.begin(nanos, node::act);
+        List<NodeAction> actions = List.copyOf(node.actions());
+        node.actions().clear();
+        return actions;
+    }
+
+    /// When the next tick is due at the latest.
+    long wakeNanos() {
+        return Math.min(
+                Math.min(periodNanos, electionPollNanos()),
+                Math.min(agenda.nextNanos(), chores.nextNanos()));
+    }
+
+    Standing.OfNode standing() {
+        return new Standing.OfNode(
+                view.isCurrent,
+                lanes.isCrowded(Lane.FILES) || view.now < recoveryNanos,
+                view.isStopping && agenda.handingOver.isEmpty(),
+                view.asked);
+    }
+
+    Optional<ReplicaLife> life(long id) {
+        return Optional.ofNullable(replicas.get(id)).map(Lifecycle::life);
+    }
+
+    private void tick(NodeEvent.Tick tick) {
+        if (!tick.members().equals(view.members)) {
+            view.members = tick.members();
+            touch(replicas.keySet());
+        }
+        boolean isPeriod = view.now >= periodNanos;
+        periodNanos = isPeriod ? view.after(Agenda.PERIOD) : periodNanos;
+        if (isPeriod || view.now >= electionPollNanos()) {
+            polledNanos = view.now;
+            if (!tick.isIdle()) {
+                node.act(new NodeAction.Poll());
+            }
+        }
+        if (agenda.takeNews()) {
+            node.act(new NodeAction.Announce());
+        }
+        chores.tick(tick, isPeriod);
+        agenda.alarmed(view.now).forEach(id -> with(id, Lifecycle::alarm));
+        agenda.pass(view.now).forEach(id -> with(id, Lifecycle::look));
+    }
+
+    // A node of an earlier version announces no change.
+    private long electionPollNanos() {
+        boolean isElecting =
+                !agenda.inLine.isEmpty() || (leaderless > 0 && view.now < electionsNanos);
+        return isElecting && view.reports.values().stream().anyMatch(one -> one.getEpoch() == 0)
+                ? polledNanos + ELECTION_POLL.toNanos()
+                : Long.MAX_VALUE;
+    }
+
+    // The node recovers while many replicas lack a leader, unless they stay as they are. With fewer
+    // of them, the turns of the candidates come sooner than their alarms.
+    private void countLeaderless() {
+        int count = agenda.leaderless.size();
+        if (count != leaderless) {
+            electionsNanos = count > leaderless ? view.after(ELECTIONS) : electionsNanos;
+            recoveryNanos = count > FEW ? view.after(STANDSTILL) : 0;
+            leaderless = count;
+            mostLeaderless = Math.max(mostLeaderless, count);
+            if (count <= mostLeaderless / 2) {
+                mostLeaderless = count;
+                touch(agenda.inLine);
+            }
+        }
+    }
+
+    // After a start the node replays old commands. Acting on those would delete files.
+    private void changed(CatalogueState all, SharedIds shared) {
+        boolean concernsAll =
+                all.getFormat() != view.all.getFormat()
+                        || !AgeClock.of(all).equals(AgeClock.of(view.all))
+                        || !shared.equals(view.shared);
+        view.all = all;
+        view.shared = shared;
+        chores.changed();
+        if (view.isCurrent) {
+            for (long id : view.index()) {
+                // A deleted partition may have left files that were set aside.
+                if (view.partition(id).map(view::isHere).orElse(true)) {
+                    keep(id);
+                }
+                with(id, Lifecycle::touch);
+            }
+            touch(concernsAll ? replicas.keySet() : List.of());
+        }
+    }
+
+    // A replica that rests is in sync up to `asked`, so that moves only after it has been touched.
+    private void reported(NodeEvent.Reported event) {
+        Optional<NodeReport> before = view.report(event.node());
+        Optional<NodeReport> now = event.report();
+        view.reports.compute(event.node(), (_, _) -> now.orElse(null));
+        if (!before.map(NodeCore::condition).equals(now.map(NodeCore::condition))) {
+            touch(replicas.keySet());
+        } else if (now.isPresent()) {
+            if (before.orElseThrow().getIsOpening() && !now.get().getIsOpening()) {
+                touch(agenda.standIns);
+            }
+            // An open replica learns nothing from its own report, but for its place in the line.
+            touch(
+                    event.groups().stream()
+                            .map(Assignments::id)
+                            .filter(id -> !event.node().equals(view.self) || isLeaderless(id))
+                            .sorted()
+                            .toList());
+        }
+        if (now.isPresent()) {
+            view.heard.put(event.node(), view.now);
+            Map<String, Long> asked = new HashMap<>(view.asked);
+            asked.merge(event.node(), event.askedNanos(), Math::max);
+            view.asked = asked;
+        }
+    }
+
+    private boolean isLeaderless(long id) {
+        return agenda.inLine.contains(id) || !(life(id).orElse(null) instanceof ReplicaLife.Opened);
+    }
+
+    private static List<?> condition(NodeReport report) {
+        return List.of(report.getEpoch(), report.getFormat(), report.getIsStopping());
+    }
+
+    private void ended(Step step, Step.Result result) {
+        lanes.end(step);
+        if (step.lane() != Lane.CHORES) {
+            with(step.id(), replica -> replica.ended(step, result));
+            return;
+        }
+        chores.ended(step, result);
+        if (step.work() == Chore.LOAD && result instanceof Step.Done) {
+            view.isCurrent = true;
+            changed(view.all, view.shared);
+        } else if (result instanceof Step.Listed(var ids)) {
+            // These partitions were deleted or moved while the node was down.
+            for (long id : new TreeSet<>(ids)) {
+                if (PartitionIds.isOwn(view.all, PartitionIds.origin(id)) && keep(id)) {
+                    with(id, Lifecycle::touch);
+                }
+            }
+        }
+    }
+
+    // Returns whether the replica is new to the core.
+    private boolean keep(long id) {
+        return !replicas.containsKey(id) && replicas.put(id, new Lifecycle(id, node)) == null;
+    }
+
+    private void touch(Collection<Long> ids) {
+        List.copyOf(ids).forEach(id -> with(id, Lifecycle::touch));
+    }
+
+    private void with(long id, Consumer<Lifecycle> change) {
+        Lifecycle replica = replicas.get(id);
+        if (replica != null) {
+            change.accept(replica);
+            if (replica.life() instanceof ReplicaLife.Deleted) {
+                replicas.remove(id);
+                agenda.cancelAlarm(id);
+                agenda.standIns.remove(id);
+                agenda.handingOver.remove(id);
+            }
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import proglog.consensus.ClusterNode;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
+
+/// What the events have told a node's core about the cluster. Not thread-safe.
+final class NodeView {
+
+    final String self;
+    final Map<String, NodeReport> reports = new HashMap<>(); // of the nodes that are up
+    final Map<String, Long> heard = new HashMap<>(); // when each node has last responded
+    Map<String, Long> asked = Map.of(); // see Standing.OfNode
+    long now;
+    CatalogueState all = CatalogueState.getDefaultInstance();
+    SharedIds shared = SharedIds.of(all);
+    List<ClusterNode> members = List.of();
+    boolean isCurrent;
+    boolean isDiskFull;
+    boolean isStopping;
+
+    private Map<Long, LogState> byId = new HashMap<>();
+
+    NodeView(String self) {
+        this.self = self;
+    }
+
+    /// Indexes the partitions of [#all]. Returns the ids whose entry has changed or is gone.
+    SortedSet<Long> index() {
+        Map<Long, LogState> before = byId;
+        byId = HashMap.newHashMap(all.getLogsCount());
+        for (LogState partition : all.getLogsMap().values()) {
+            byId.merge(partition.getId(), partition, (one, twin) -> isHere(one) ? one : twin);
+        }
+        SortedSet<Long> changed = new TreeSet<>();
+        byId.forEach((id, partition) -> {
+            if (!partition.equals(before.remove(id))) {
+                changed.add(id);
+            }
+        });
+        changed.addAll(before.keySet());
+        return changed;
+    }
+
+    Optional<LogState> partition(long id) {
+        return Optional.ofNullable(byId.get(id));
+    }
+
+    /// Whether the catalogue places a replica of `partition` on this node.
+    boolean isHere(LogState partition) {
+        return Assignments.on(partition, self).isPresent();
+    }
+
+    Optional<NodeReport> report(String node) {
+        return Optional.ofNullable(reports.get(node));
+    }
+
+    ReplicaSet replicas(LogState partition) {
+        return new ReplicaSet(partition, this::report);
+    }
+
+    Optional<ClusterNode> member(String name) {
+        return members.stream().filter(node -> node.name().equals(name)).findAny();
+    }
+
+    /// For a node that has never responded, the time begins with the first call.
+    boolean isSilentFor(String node, Duration time) {
+        return now - heard.computeIfAbsent(node, _ -> now) > time.toNanos();
+    }
+
+    /// The time `delay` from now.
+    long after(Duration delay) {
+        return now + delay.toNanos();
+    }
+}

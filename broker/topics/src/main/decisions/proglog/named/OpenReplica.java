@@ -1,0 +1,285 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import proglog.named.Step.Lane;
+import proglog.named.Step.Work;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.LogState;
+
+/// Decides for the Raft group of an open replica. A leader makes the voters match the catalogue,
+/// returns the leadership to the preferred leader, and steps down when most of the voters' nodes
+/// are down. A follower starts an election when the leader's node is down. Not thread-safe.
+final class OpenReplica {
+
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration ENTRY_PERIOD = Duration.ofSeconds(1);
+    private static final Duration STEADY = Duration.ofSeconds(5); // before a leader returns
+    private static final Duration QUORUM_PERIOD = Duration.ofMillis(250);
+    private static final int FEW_ELECTIONS = 32;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final NodeContext node;
+    private final NodeView view;
+    private final long id;
+    private final long ticket;
+    private final long openedNanos;
+    private final ElectionTurns turns = new ElectionTurns();
+    private ReplicaSet replicas;
+    private Optional<RaftView> seen = Optional.empty();
+    private SyncMark sync = SyncMark.NEVER;
+    private boolean isOrphaned = true; // it knows of no leader that is alive
+    private boolean isInLine;
+    private boolean isSettled;
+    private long candidacy = -1; // the term in which it has taken its turn
+    private long steadyNanos = NEVER; // the preferred leader has been fit for long enough then
+    // No step of each kind begins earlier.
+    private long changeNanos;
+    private long quorumNanos;
+    private long entryNanos;
+
+    OpenReplica(NodeContext node, LogState partition, long ticket) {
+        this.node = node;
+        this.view = node.view();
+        this.id = partition.getId();
+        this.ticket = ticket;
+        this.openedNanos = view.now;
+        this.replicas = view.replicas(partition);
+    }
+
+    /// Whether the replica may stay open, now that the catalogue says `now`.
+    boolean matches(LogState now) {
+        return now.getGeneration() == replicas.partition().getGeneration()
+                && Assignments.on(now, view.self).orElseThrow().getTicket() == ticket
+                && failure().isEmpty();
+    }
+
+    Optional<String> failure() {
+        return seen.flatMap(RaftView::failure);
+    }
+
+    boolean leads() {
+        return seen.filter(raft -> raft.report().getLeads()).isPresent();
+    }
+
+    boolean isOrphaned() {
+        return isOrphaned;
+    }
+
+    /// Whether the replica waits for its turn as a candidate.
+    boolean isInLine() {
+        return isInLine;
+    }
+
+    /// Returns whether the replica has got records since the last look.
+    boolean see(RaftView raft) {
+        boolean hasGrown =
+                seen.filter(last -> last.report().getNext() != raft.report().getNext()).isPresent();
+        seen = Optional.of(raft);
+        return hasGrown;
+    }
+
+    /// Offers the steps that are due by what it has just [seen][#see], and withdraws the others.
+    /// Returns whether the replica may rest.
+    boolean decide(LogState partition, Urgency urgency) {
+        RaftView raft = seen.orElseThrow();
+        replicas = new ReplicaSet(partition, replicas.reports(), replicas.group());
+        boolean leads = leads();
+        long term = raft.report().getTerm();
+        Optional<PartitionLeader> reported = replicas.leader().filter(one -> one.term() >= term);
+        // A newly opened replica learns of the leader from a report, before the leader contacts it.
+        isOrphaned =
+                !leads
+                        && raft.leader().filter(leader -> mayLead(leader, term)).isEmpty()
+                        && reported.filter(one -> !one.name().equals(view.self)).isEmpty();
+        isSettled = true;
+        Optional<Work> stand = stand(raft.latestTerm(), urgency);
+        Optional<VoterStep> change =
+                leads ? VoterStep.next(replicas, raft.voters(), view::member) : Optional.empty();
+        boolean isAdmission = change.orElse(null) instanceof VoterStep.Admit;
+        offer(Lane.ELECTIONS, handOver(leads).or(() -> leads ? checkQuorum() : stand), urgency);
+        offer(
+                Lane.VOTERS,
+                change.filter(_ -> view.now >= changeNanos).flatMap(this::changeVoters),
+                urgency.atLeast(isAdmission ? Urgency.NONE : Urgency.BEGUN));
+        offer(Lane.BALANCE, returnLeadership(leads).filter(_ -> change.isEmpty()), urgency);
+        offer(Lane.ENTRIES, leads ? proposeEntry() : Optional.empty(), urgency);
+        offer(Lane.BARRIERS, catchUp(raft, reported), urgency);
+        return isSettled
+                && change.isEmpty()
+                && !raft.hasWork()
+                && new Rest(replicas, view.self, report(raft).build()).isAllowed();
+    }
+
+    private void offer(Lane lane, Optional<Work> work, Urgency urgency) {
+        isSettled &= work.isEmpty() && !node.lanes().runs(lane, id);
+        work.ifPresentOrElse(
+                step -> node.lanes().offer(lane, id, step, urgency),
+                () -> node.lanes().cancel(lane, id));
+    }
+
+    // A report of an earlier term is older than the election.
+    private boolean mayLead(String leader, long term) {
+        CopyReport its = replicas.report(leader);
+        return its.getIsOpen() && (its.getLeads() || its.getTerm() < term);
+    }
+
+    private Optional<Work> stand(long term, Urgency urgency) {
+        turns.see(term, view.now);
+        List<String> voters = isOrphaned ? Assignments.voters(replicas.partition()) : List.of();
+        List<String> orphans =
+                voters.stream()
+                        .filter(one ->
+                                one.equals(view.self) || replicas.report(one).getIsOrphaned())
+                        .toList();
+        isInLine = false;
+        if (!orphans.contains(view.self) || orphans.size() * 2 <= voters.size()) {
+            turns.disagree();
+            candidacy = -1;
+        } else if (candidacy != term && !node.lanes().runs(Lane.ELECTIONS, id)) {
+            isInLine = !takeTurn(voters, orphans, term, urgency);
+            candidacy = isInLine ? -1 : term;
+        }
+        return candidacy == term ? Optional.of(new Step.Stand(term)) : Optional.empty();
+    }
+
+    // In a new partition, a replica that is still being opened keeps its turn. If another replica
+    // took that turn, the partition would change its leader again a few seconds later.
+    private boolean takeTurn(
+            List<String> voters, List<String> orphans, long term, Urgency urgency) {
+        List<String> line =
+                voters.stream()
+                        .filter(one ->
+                                orphans.contains(one)
+                                        || (term == 0 && view.report(one).isPresent()))
+                        .toList();
+        // The first election waits a turn for such a replica, which would reject all calls.
+        int skipped = line.size() > orphans.size() ? 1 : 0;
+        int leaderless = node.agenda().leaderless.size();
+        long wait =
+                turns.takeTurn(
+                        skipped + replicas.longestFirst(line).indexOf(view.self),
+                        urgency == Urgency.IN_USE
+                                ? Math.min(leaderless, FEW_ELECTIONS)
+                                : leaderless,
+                        view.now);
+        if (wait > 0 && wait < node.agenda().period(urgency).toNanos()) {
+            node.agenda().alarm(id, view.now + wait);
+        }
+        return wait == 0;
+    }
+
+    // The followers of a leader that is cut off elect another by their reports, long before Raft's
+    // own timer would depose it. Raft has the last word, since it may hear a node that sends no
+    // reports; an awake leader sends a heartbeat within two election timeouts.
+    private Optional<Work> checkQuorum() {
+        Duration timeout = node.electionTimeout();
+        return view.now >= quorumNanos
+                        && replicas.isCutOff(view.self, other -> view.isSilentFor(other, timeout))
+                ? Optional.of(new Step.CheckQuorum(timeout.multipliedBy(2)))
+                : Optional.empty();
+    }
+
+    // A node that stops tries once for each partition, and one with a full disk keeps trying.
+    private Optional<Work> handOver(boolean leads) {
+        Set<Long> handingOver = node.agenda().handingOver;
+        Optional<Work> work =
+                leads && (view.isDiskFull || handingOver.contains(id))
+                        ? transfer(replicas.successors(view.self))
+                        : Optional.empty();
+        if (work.isEmpty()) {
+            handingOver.remove(id);
+        }
+        isSettled &= work.isEmpty();
+        return work.filter(_ -> view.now >= changeNanos || handingOver.contains(id));
+    }
+
+    private static Optional<Work> transfer(List<String> successors) {
+        return successors.isEmpty() ? Optional.empty() : Optional.of(new Step.Transfer(successors));
+    }
+
+    private Optional<Work> changeVoters(VoterStep change) {
+        return change.equals(new VoterStep.Remove(view.self))
+                ? transfer(replicas.successors(view.self))
+                : Optional.of(new Step.ChangeVoters(replicas.partition(), change));
+    }
+
+    private Optional<Work> returnLeadership(boolean leads) {
+        String preferred = replicas.partition().getCopies(0).getNode();
+        boolean standsIn = leads && !preferred.equals(view.self);
+        boolean mayReturn = standsIn && replicas.isPreferredLeaderSettled();
+        Agenda.put(node.agenda().standIns, id, standsIn && !mayReturn);
+        steadyNanos = mayReturn ? Math.min(steadyNanos, view.after(STEADY)) : NEVER;
+        isSettled &= !mayReturn;
+        return view.now >= steadyNanos && replicas.successors(view.self).contains(preferred)
+                ? transfer(List.of(preferred))
+                : Optional.empty();
+    }
+
+    private Optional<Work> proposeEntry() {
+        return view.now >= entryNanos && replicas.needEntry()
+                ? Optional.of(new Step.ProposeEntry())
+                : Optional.empty();
+    }
+
+    private Optional<Work> catchUp(RaftView raft, Optional<PartitionLeader> reported) {
+        if (!sync.isInSync(view.now, view.asked)) {
+            return raft.leader().filter(_ -> !isOrphaned).map(_ -> new Step.Barrier(view.now));
+        }
+        if (reported.isPresent()) {
+            String leader = reported.get().name();
+            long askedNanos = view.asked.getOrDefault(leader, 0L);
+            sync = sync.following(raft.committed(), replicas.report(leader).getNext(), askedNanos);
+        }
+        return Optional.empty();
+    }
+
+    /// Returns whether `step` may have changed Raft, so that a look is due.
+    boolean ended(Step step, Step.Result result) {
+        boolean isDone = result instanceof Step.Done;
+        switch (step.work()) {
+            case Step.Barrier(long began) when isDone && began >= openedNanos ->
+                    sync = sync.afterBarrier(began, view.now);
+            case Step.Barrier _ -> {}
+            case Step.Stand _ -> candidacy = -1;
+            case Step.CheckQuorum _ -> quorumNanos = view.after(QUORUM_PERIOD);
+            case Step.ProposeEntry _ -> entryNanos = view.after(ENTRY_PERIOD);
+            default -> {
+                changeNanos = isDone ? changeNanos : view.after(AFTER_FAILURE);
+                steadyNanos = NEVER;
+            }
+        }
+        if (step.work() instanceof Step.Transfer) {
+            node.agenda().handingOver.remove(id);
+        }
+        return step.lane() != Lane.BARRIERS;
+    }
+
+    /// No look follows until something changes.
+    void rest() {
+        sync = sync.resting(seen.flatMap(RaftView::leader));
+    }
+
+    /// Returns whether the replica has rested until now.
+    boolean endRest() {
+        boolean hasRested = sync.restsOn().isPresent();
+        sync = sync.woken(view.asked);
+        return hasRested;
+    }
+
+    private CopyReport.Builder report(RaftView raft) {
+        return raft.report().toBuilder()
+                .setIsOrphaned(isOrphaned)
+                .setIsBehind(!sync.isInSync(view.now, view.asked));
+    }
+
+    /// Before the first look, the replica does not count as open.
+    Standing standing(Urgency raised, boolean isResting) {
+        CopyReport.Builder report = seen.map(this::report).orElseGet(CopyReport::newBuilder);
+        report.setIsQuiescent(isResting).setUrgency(raised.reported());
+        boolean hasAllPeers = isResting && replicas.missing() == 0;
+        return new Standing(replicas.group(), report.build(), sync, !isResting, hasAllPeers);
+    }
+}

@@ -1,0 +1,41 @@
+package proglog.named;
+
+import proglog.named.v1.LogState;
+
+/// The state of a node's replica of one partition. An arrow with a name is a [Step].
+///
+/// ```text
+///      ┌────────────────────────── Close ──────────────────────────┐
+///      ▼                                                           │
+///   Closed ── OnFiles ──▶ Inspected ─────────── Open ──────────▶ Opened
+///    ▲ ▲ ▲                 │ │ │ │ ▲ ▲            │
+///    │ │ └───── Seed ──────┘ │ │ └─┘ └ OnFiles ─ Corrupt
+///    │ │                     │ │ OnFiles, StoreClaim
+///    │ └─ Waiting ◀──────────┘ └───── OnFiles ─────────────────▶ Deleted
+///    │    until the catalogue changes
+///    └─── Failed ◀── any step that fails, and a Raft member that fails
+///         for three seconds
+/// ```
+sealed interface ReplicaLife {
+
+    /// The core knows nothing about the files.
+    record Closed() implements ReplicaLife {}
+
+    /// The [FilePlan] of `files` says what follows.
+    record Inspected(FileView files) implements ReplicaLife {}
+
+    /// The replica could not be opened with `files`.
+    record Corrupt(FileView files, String damage) implements ReplicaLife {}
+
+    /// The replica is fenced, or is leaving without its files. No step is due while the catalogue
+    /// has `partition`.
+    record Waiting(LogState partition) implements ReplicaLife {}
+
+    /// The replica takes part in its Raft group.
+    record Opened(OpenReplica replica) implements ReplicaLife {}
+
+    record Failed(long retryNanos) implements ReplicaLife {}
+
+    /// The files are gone, and the core forgets the replica.
+    record Deleted() implements ReplicaLife {}
+}

@@ -1,0 +1,132 @@
+package proglog.named;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.CorruptLogException;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+import proglog.named.v1.Recovery;
+
+/// Takes the steps that a [FilePlan] has chosen for the `files` of a closed replica.
+record FileSteps(ReplicaContext node, ReplicaFiles files) {
+
+    private static final Logger logger = LoggerFactory.getLogger(FileSteps.class);
+
+    Step.Result change(Step.OnFiles step) throws IOException {
+        String name = step.partition().map(LogState::getName).orElse("");
+        switch (step.change()) {
+            case NONE -> {}
+            case NEW_TICKET -> {
+                files.setAside();
+                var _ = files.newTicket();
+            }
+            case KEEP_LAST -> logLast(files.setAsideForGood(), step.partition());
+            case KEEP_SHARED -> logShared(files.setAsideForGood());
+            case KEEP_SHARED_ASIDE -> logShared(files.keepAsideForGood());
+            case TAKE_BACK -> {
+                if (files.hasLog()) {
+                    logShared(files.setAsideForGood());
+                }
+                files.takeBack();
+            }
+            case MARK_SEPARATED -> files.markSeparated();
+            case SET_ASIDE_CORRUPT -> {
+                files.setAside();
+                DiskMetrics.countDamage(node.telemetry().meter(), step.partition().orElseThrow());
+                logger.error(
+                        "the files of partition '{}' are corrupt, and were set aside in {}; check"
+                                + " the disk: {}",
+                        name,
+                        files.aside(),
+                        step.damage());
+            }
+            case SET_ASIDE_FORMER -> {
+                files.setAside();
+                logger.warn(
+                        "partition '{}' was recovered without this replica, which is now in {}",
+                        name,
+                        files.aside());
+            }
+            case DELETE -> files.delete();
+            case DELETE_ALL -> {
+                files.delete();
+                files.deleteAside();
+            }
+        }
+        return new Step.Found(files.view(node.data()));
+    }
+
+    private static void logShared(Path kept) {
+        logger.error(
+                "files under an id that two partitions have had were set aside in {}: read them"
+                        + " with `proglog log dump --records {}`, append again what is missing,"
+                        + " and then delete the directory",
+                kept,
+                kept.resolve("log"));
+    }
+
+    private void logLast(Path kept, Optional<LogState> partition) {
+        logger.error(
+                "the files of {} were set aside in {}. They may be the last copy of acknowledged"
+                        + " records that the cluster has lost: read them with `proglog log dump"
+                        + " --records {}`, append again what is missing, and then delete the"
+                        + " directory",
+                partition
+                        .filter(one -> Assignments.on(one, node.name()).isPresent())
+                        .map(one -> "partition '%s'".formatted(one.getName()))
+                        .orElse("a partition that the catalogue does not place on this node"),
+                kept,
+                kept.resolve("log"));
+    }
+
+    // A ticket whose proposal is in doubt is proposed again, because it may still be committed.
+    void seed(LogState partition) throws IOException {
+        if (!files.hasLog()) {
+            throw new IOException(
+                    ("the replica has no files: stop the node and copy another replica's files"
+                                    + " into logs/%s, or delete the topic")
+                            .formatted(files.directory().getFileName()));
+        }
+        Recovery recovery = History.begin(partition, node.config(partition));
+        Optional<Long> proposed = files.ticket();
+        long ticket = proposed.isPresent() ? proposed.get() : files.newTicket();
+        node.editor()
+                .edit(
+                        partition,
+                        now ->
+                                Assignments.with(
+                                        History.of(now).with(recovery),
+                                        node.name(),
+                                        own -> own.setTicket(ticket).setPhase(Phase.PHASE_VOTER)));
+    }
+
+    /// Adds the replica to `open`, unless its files are corrupt.
+    Step.Result open(Step.Open step, OpenReplicas open) throws IOException {
+        Replica replica;
+        try {
+            if (step.needsVote()) {
+                files.requireVote(node.config(step.partition(), step.replica()));
+            }
+            replica = Replica.open(node, step.partition(), step.replica());
+        } catch (CorruptLogException damage) {
+            ClusterFormat.requireKnown(damage);
+            return new Step.Corrupt(files.view(node.data()), String.valueOf(damage.getMessage()));
+        } catch (IOException failure) {
+            if (!files.lacksSnapshot()) {
+                throw failure;
+            }
+            return new Step.Corrupt(files.view(node.data()), "its snapshot is missing");
+        }
+        try {
+            files.markOpened();
+        } catch (IOException | RuntimeException failure) {
+            replica.close();
+            throw failure;
+        }
+        open.add(replica);
+        return new Step.Done();
+    }
+}
