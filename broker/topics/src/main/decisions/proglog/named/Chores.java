@@ -26,6 +26,7 @@ final class Chores {
     private final Duration replaceAfter;
     private final Map<Long, Long> pauses = new HashMap<>(); // until when, by the chore's number
     private boolean hasListed;
+    private boolean isWhole = true;
     private List<String> wholeOn = List.of(); // the members that have all replicas, if known
 
     Chores(NodeView view, Lanes lanes, Duration replaceAfter) {
@@ -65,8 +66,10 @@ final class Chores {
     }
 
     private void reassign(List<String> members) {
-        if (members.equals(wholeOn) || Replacement.isNeedless(view.all, members)) {
-            wholeOn = members;
+        boolean wasWhole = isWhole;
+        isWhole = members.equals(wholeOn) || Replacement.isNeedless(view.all, members);
+        wholeOn = isWhole ? members : List.of();
+        if (isWhole && wasWhole) { // one more step ends the warning of stuck partitions
             return;
         }
         SortedSet<String> lost = new TreeSet<>(NodeEntries.holders(view.all));

@@ -1,0 +1,75 @@
+package proglog.named;
+
+/// The catalogue has the ticket 7 for the replica, unless its phase is `elsewhere` or `deleted`.
+final class FilePlanTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        // phase, ticket on disk, facts, next step
+        "VOTER, 7, log, Open",
+        "FOUNDER, 7, unopened, Open",
+        "FENCED, 7, unopened, none",
+        "SEED, 0, log, Seed",
+        "VOTER, 0, '', NEW_TICKET",
+        "VOTER, 7, '', NEW_TICKET",
+        "VOTER, 8, log, NEW_TICKET",
+        "VOTER, 8, unopened, StoreClaim",
+        "VOTER, 8, log leaving, none",
+        "VOTER, 8, log clusterConflict, KEEP_LAST",
+        "VOTER, 7, log damage, SET_ASIDE_CORRUPT",
+        "VOTER, 7, log conflict, KEEP_LAST",
+        "elsewhere, 7, log, DELETE",
+        "elsewhere, 7, log former, SET_ASIDE_FORMER",
+        "elsewhere, 0, log former, DELETE",
+        "elsewhere, 7, log conflict wasOpen, KEEP_LAST",
+        "deleted, 7, log, DELETE_ALL",
+        "deleted, 7, log clusterConflict, KEEP_LAST",
+        "deleted, 7, log clusterConflict wasOpen, DELETE_ALL",
+        "VOTER, 7, log shared, MARK_SEPARATED",
+        "VOTER, 7, log shared separated, Open",
+        "VOTER, 8, log shared, KEEP_SHARED",
+        "VOTER, 0, log shared aside, KEEP_SHARED",
+        "VOTER, 8, log shared aside, TAKE_BACK",
+        "VOTER, 7, log shared aside, KEEP_SHARED_ASIDE",
+        "SEED, 0, log shared, Seed",
+        "deleted, 7, log shared, KEEP_SHARED",
+        "deleted, 7, log shared separated, DELETE_ALL"
+    })
+    void choosesTheNextStep(String phase, long ticket, String facts, String step) {
+        Predicate<String> has = List.of(facts.split(" ", -1))::contains;
+        LogState.Builder partition = LogState.newBuilder().setId(1);
+        if (Character.isUpperCase(phase.charAt(0))) {
+            CopyState.Builder own = partition.addCopiesBuilder().setNode("a").setTicket(7);
+            own.setPhase(Phase.valueOf("PHASE_" + phase)).setIsLeaving(has.test("leaving"));
+        }
+        var aside = new FileView(7, true, false, false, "", false, false, false, Optional.empty());
+        var files =
+                new FileView(
+                        ticket,
+                        has.test("log"),
+                        has.test("unopened"),
+                        has.test("separated"),
+                        has.test("former") ? "other" : Assignments.group(partition.build()),
+                        has.test("conflict"),
+                        has.test("damage"),
+                        has.test("clusterConflict"),
+                        Optional.of(aside).filter(_ -> has.test("aside")));
+
+        var plan =
+                new FilePlan(
+                        files,
+                        Optional.of(partition.build()).filter(_ -> !phase.equals("deleted")),
+                        Assignments.on(partition.build(), "a"),
+                        Optional.empty(),
+                        has.test("shared"),
+                        has.test("wasOpen"));
+
+        assertThat(plan.next().map(FilePlanTest::name).orElse("none")).isEqualTo(step);
+    }
+
+    private static String name(Step.Work work) {
+        return work instanceof Step.OnFiles step
+                ? step.change().name()
+                : work.getClass().getSimpleName();
+    }
+}

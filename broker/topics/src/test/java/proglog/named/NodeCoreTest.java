@@ -1,0 +1,343 @@
+package proglog.named;
+import proglog.named.Step.Chore;
+import proglog.named.Step.FileChange;
+import proglog.named.Step.Work;
+
+/// The core of the node `a`, whose partitions also have replicas on `b` and `c`. The test ends the
+/// steps, and says what Raft and the other nodes report.
+final class NodeCoreTest {
+
+    private static final long MILLI = 1_000_000;
+    private static final long TICKET = 7;
+    private static final List<ClusterNode> NODES =
+            Stream.of("a", "b", "c").map(name -> new ClusterNode(name, name, name)).toList();
+    private static final FileView CLAIMED =
+            new FileView(TICKET, true, false, false, "", false, false, false, Optional.empty());
+
+    private final NodeCore core = new NodeCore("a", Duration.ofSeconds(1), Duration.ZERO, 2);
+    private final CatalogueState.Builder all = CatalogueState.newBuilder().setPlacement(1);
+    private final Map<Long, Standing> standings = new HashMap<>();
+    private final List<Step> running = new ArrayList<>();
+    private final List<NodeAction> others = new ArrayList<>();
+    private final List<Long> looks = new ArrayList<>();
+    private final CopyReport.Builder raft = CopyReport.newBuilder().setIsOpen(true).setTerm(4);
+    private Optional<String> leader = Optional.empty();
+    private Optional<String> failure = Optional.empty();
+    private Optional<Duration> alarm = Optional.empty();
+    private long epoch = 1;
+    private long now;
+
+    private void feed(NodeEvent event) {
+        for (NodeAction action : core.handle(now, event)) {
+            switch (action) {
+                case Step step -> running.add(step);
+                case NodeAction.Observe(var partition) -> {
+                    looks.add(partition.getId());
+                    var view = new RaftView(raft.build(), leader, 4, 0, NODES, false, failure);
+                    feed(new NodeEvent.Observed(partition.getId(), view));
+                }
+                case NodeAction.Quiesce(long id, _) -> feed(new NodeEvent.Quiesced(id, true, alarm));
+                case NodeAction.Publish(long id, var standing) ->
+                        standings.compute(id, (_, _) -> standing.orElse(null));
+                default -> others.add(action);
+            }
+        }
+    }
+
+    private void pass(long millis) {
+        long end = now + millis * MILLI;
+        do {
+            now = Math.clamp(core.wakeNanos(), now, end);
+            feed(new NodeEvent.Tick(NODES, false, false, false));
+        } while (now < end || core.wakeNanos() <= now);
+    }
+
+    private List<Work> works() {
+        return running.stream().map(Step::work).toList();
+    }
+
+    private void end(Class<? extends Work> kind, Step.Result result) {
+        List<Step> ended = running.stream().filter(step -> kind.isInstance(step.work())).toList();
+        assertThat(ended).as("%s among %s", kind, works()).isNotEmpty();
+        running.removeAll(ended);
+        ended.forEach(step -> feed(new NodeEvent.Ended(step, result)));
+    }
+
+    private void put(long id, String... nodes) {
+        LogState.Builder partition = LogState.newBuilder().setName("log" + id).setId(id);
+        for (String node : nodes) {
+            partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_VOTER).setTicket(TICKET);
+        }
+        all.putLogs(partition.getName(), partition.build());
+        feed(new NodeEvent.CatalogueChanged(all.build(), SharedIds.of(all.build())));
+    }
+
+    private void load(Long... files) {
+        pass(0);
+        end(Chore.class, new Step.Done());
+        pass(0);
+        end(Chore.class, new Step.Listed(List.of(files)));
+    }
+
+    private void open(int partitions, String... nodes) {
+        LongStream.rangeClosed(1, partitions).forEach(id -> put(id, nodes));
+        load();
+        while (!running.isEmpty()) {
+            Step step = running.removeFirst();
+            boolean isOpen = step.work() instanceof Step.Open;
+            feed(new NodeEvent.Ended(step, isOpen ? new Step.Done() : new Step.Found(CLAIMED)));
+        }
+    }
+
+    private NodeReport.Builder report(CopyReport.Builder replica) {
+        NodeReport.Builder report = NodeReport.newBuilder().setEpoch(epoch);
+        all.getLogsMap().values().forEach(one -> report.putCopies(Assignments.group(one), replica.build()));
+        return report;
+    }
+
+    private void reports(String node, NodeReport.Builder report, String... changed) {
+        feed(new NodeEvent.Reported(node, Optional.of(report.build()), Set.of(changed), now));
+    }
+
+    private CopyReport.Builder peer() {
+        return CopyReport.newBuilder().setIsOpen(true).setTerm(4).setLastIndex(0);
+    }
+
+    private Standing standing() {
+        return Objects.requireNonNull(standings.get(1L));
+    }
+
+    // The partitions rest under the leader `name`.
+    private void rest(int partitions, String name, NodeReport.Builder ofB, String... nodes) {
+        leader = Optional.of(name);
+        raft.setLeads(name.equals("a"));
+        open(partitions, nodes);
+        reports("a", report(raft));
+        reports("b", report(peer().setLeads(name.equals("b")).setIsQuiescent(true)).mergeFrom(ofB.build()));
+        reports("c", report(peer().setIsQuiescent(true)));
+        pass(200);
+        end(Step.Barrier.class, new Step.Done());
+        pass(2000);
+        assertThat(standings.values()).noneMatch(Standing::isAwake);
+        looks.clear();
+    }
+
+    private void rest(int partitions, String name) {
+        rest(partitions, name, NodeReport.newBuilder(), "a", "b", "c");
+    }
+
+    @Test
+    void touchesNoFilesUntilItsCatalogueIsCurrent() {
+        put(1, "a");
+        pass(0);
+        end(Chore.class, new Step.Failed("no majority"));
+        assertThat(running).isEmpty();
+        pass(5000);
+
+        assertThat(works()).containsExactly(Chore.LOAD);
+        assertThat(core.standing().isCurrent()).isFalse();
+    }
+
+    @Test
+    void deletesTheFilesOfItsClusterThatTheCatalogueLacks() {
+        put(1, "b");
+        load(2L, 7L << Integer.SIZE);
+        end(Step.OnFiles.class, new Step.Found(CLAIMED));
+        assertThat(running).extracting(Step::id).containsExactly(2L);
+        assertThat(works()).containsExactly(new Step.OnFiles(FileChange.DELETE_ALL, Optional.empty(), ""));
+
+        end(Step.OnFiles.class, new Step.Found(CLAIMED));
+
+        assertThat(core.life(2)).isEmpty();
+    }
+
+    @Test
+    void aFailedStepIsRetriedAfterThreeSecondsAndItsProblemIsLoggedOnce() {
+        put(1, "a");
+        load();
+        end(Step.OnFiles.class, new Step.Failed("no space"));
+        pass(2999);
+        assertThat(running).isEmpty();
+        pass(1);
+        end(Step.OnFiles.class, new Step.Found(CLAIMED));
+        assertThat(standing().report().getProblem()).isEqualTo("no space");
+
+        end(Step.Open.class, new Step.Failed("no space"));
+
+        assertThat(others).containsOnlyOnce(new NodeAction.Warn(1, "no space"));
+    }
+
+    @Test
+    void aRaftMemberThatFailsIsClosed() {
+        failure = Optional.of("its disk is gone");
+        open(1, "a");
+        pass(1);
+        end(Step.Close.class, new Step.Done());
+
+        assertThat(core.life(1)).containsInstanceOf(ReplicaLife.Failed.class);
+        assertThat(standing().report().getProblem()).isEqualTo("its disk is gone");
+    }
+
+    @Test
+    void aPartitionThatAClientWaitsForOpensFirst() {
+        feed(new NodeEvent.Held(true));
+        LongStream.rangeClosed(1, 100).forEach(id -> put(id, "a"));
+        load();
+        feed(new NodeEvent.Asked(77, Urgency.ASKED));
+        feed(new NodeEvent.Held(false));
+
+        assertThat(running).extracting(Step::id).containsExactly(77L, 1L, 2L);
+        assertThat(core.standing().isOpening()).isTrue();
+    }
+
+    @Test
+    void aCandidateStandsAtItsTurnWithoutBeingPolled() {
+        open(1, "b", "a", "c");
+        pass(5000);
+        assertThat(running).as("alone, it is no majority").isEmpty();
+        reports("a", report(peer()));
+        reports("b", report(peer().setIsOrphaned(true)));
+        looks.clear();
+
+        pass(899);
+        assertThat(running).isEmpty();
+        pass(3);
+
+        assertThat(works()).containsExactly(new Step.Stand(4));
+        assertThat(looks).hasSizeLessThanOrEqualTo(4);
+    }
+
+    @Test
+    void pollsOftenDuringAnElectionBesideANodeThatAnnouncesNothing() {
+        epoch = 0;
+        open(1, "a", "b", "c");
+        reports("b", report(peer()));
+        others.clear();
+
+        pass(500);
+
+        assertThat(others).filteredOn(NodeAction.Poll.class::isInstance).hasSize(10);
+    }
+
+    @Test
+    void aReportCausesALookOnlyAtTheReplicasThatItChanges() {
+        rest(500, "b");
+        pass(60_000);
+        assertThat(looks).isEmpty();
+
+        reports("c", report(peer()), "log-7-0");
+        pass(0);
+
+        assertThat(looks).containsExactly(7L);
+    }
+
+    @Test
+    void aRestingFollowerIsOrphanedWhenItsLeaderIsDown() {
+        rest(1, "b");
+        raft.setIsQuiescent(true);
+        feed(new NodeEvent.Reported("b", Optional.empty(), Set.of(), now));
+        pass(0);
+
+        assertThat(standing().isOrphaned()).isTrue();
+        assertThat(standing().isAwake()).isTrue();
+        assertThat(others).endsWith(new NodeAction.Wake(1), new NodeAction.Announce());
+    }
+
+    @Test
+    void aRestingReplicaStaysInSyncByTheUnchangedReportsOfItsLeader() {
+        rest(1, "b");
+        pass(60_000);
+        assertThat(standing().sync().isInSync(now, core.standing().asked())).isFalse();
+
+        reports("b", report(peer().setLeads(true)));
+
+        assertThat(standing().sync().isInSync(now, core.standing().asked())).isTrue();
+    }
+
+    @Test
+    void anAlarmOfMoreThanAnHourWakesNoReplica() {
+        alarm = Optional.of(Duration.ofMinutes(61));
+        rest(1, "b");
+        pass(Duration.ofMinutes(59).toMillis());
+        reports("b", report(peer().setLeads(true)));
+        pass(Duration.ofSeconds(50).toMillis());
+        reports("b", report(peer().setLeads(true)));
+        alarm = Optional.of(Duration.ofMinutes(1));
+        pass(9900);
+        assertThat(looks).containsExactly(1L);
+        assertThat(others).doesNotContain(new NodeAction.Wake(1));
+
+        pass(60_000);
+
+        assertThat(others).contains(new NodeAction.Wake(1));
+    }
+
+    @Test
+    void aLeaderThatIsCutOffChecksItsQuorum() {
+        rest(1, "a");
+        feed(new NodeEvent.Reported("b", Optional.empty(), Set.of(), now));
+        pass(0);
+        assertThat(running).isEmpty();
+        feed(new NodeEvent.Reported("c", Optional.empty(), Set.of(), now));
+        pass(0);
+
+        assertThat(works()).containsExactly(new Step.CheckQuorum(Duration.ofSeconds(2)));
+    }
+
+    @Test
+    void aStandInReturnsTheLeadershipFiveSecondsAfterTheRecoveryOfANode() {
+        rest(1, "a", NodeReport.newBuilder().setIsOpening(true), "b", "a", "c");
+        reports("b", report(peer().setIsQuiescent(true)));
+        pass(4900);
+        assertThat(running).isEmpty();
+        pass(600);
+
+        assertThat(works()).containsExactly(new Step.Transfer(List.of("b")));
+    }
+
+    @Test
+    void theRecoveryOfANodeConcernsNoOtherReplica() {
+        rest(1, "a", NodeReport.newBuilder().setIsOpening(true), "a", "b", "c");
+        reports("b", report(peer().setIsQuiescent(true)));
+        pass(1000);
+
+        assertThat(looks).isEmpty();
+    }
+
+    @Test
+    void aNodeThatStopsTriesOnceToTransferEachLeadership() {
+        rest(1, "a");
+        feed(new NodeEvent.Stopping());
+        pass(0);
+        assertThat(works()).containsExactly(new Step.Transfer(List.of("b", "c")));
+        assertThat(core.standing().hasHandedOver()).isFalse();
+
+        end(Step.Transfer.class, new Step.Failed("they lag"));
+        pass(2000);
+
+        assertThat(running).isEmpty();
+        assertThat(core.standing().hasHandedOver()).isTrue();
+    }
+
+    @Test
+    void aLeaderWithAFullDiskKeepsTryingToTransferItsLeadership() {
+        rest(1, "a");
+        feed(new NodeEvent.DiskChanged(true));
+        pass(0);
+        end(Step.Transfer.class, new Step.Failed("they lag"));
+        pass(900);
+        assertThat(running).isEmpty();
+        pass(700);
+
+        assertThat(works()).containsExactly(new Step.Transfer(List.of("b", "c")));
+    }
+
+    @Test
+    void fetchesTheCatalogueOfANodeThatReportsALaterOne() {
+        rest(1, "b");
+        reports("c", report(peer()).setPlacement(2));
+        pass(500);
+
+        assertThat(works()).containsExactly(Chore.FETCH_CATALOGUE);
+    }
+}
