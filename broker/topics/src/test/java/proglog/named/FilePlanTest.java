@@ -1,5 +1,16 @@
 package proglog.named;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import proglog.named.v1.CopyState;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+
 /// The catalogue has the ticket 7 for the replica, unless its phase is `elsewhere` or `deleted`.
 final class FilePlanTest {
 

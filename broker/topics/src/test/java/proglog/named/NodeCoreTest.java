@@ -1,7 +1,27 @@
 package proglog.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import proglog.consensus.ClusterNode;
 import proglog.named.Step.Chore;
 import proglog.named.Step.FileChange;
 import proglog.named.Step.Work;
+import proglog.named.v1.CatalogueState;
+import proglog.named.v1.CopyReport;
+import proglog.named.v1.CopyState.Phase;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeReport;
 
 /// The core of the node `a`, whose partitions also have replicas on `b` and `c`. The test ends the
 /// steps, and says what Raft and the other nodes report.
@@ -36,7 +56,8 @@ final class NodeCoreTest {
                     var view = new RaftView(raft.build(), leader, 4, 0, NODES, false, failure);
                     feed(new NodeEvent.Observed(partition.getId(), view));
                 }
-                case NodeAction.Quiesce(long id, _) -> feed(new NodeEvent.Quiesced(id, true, alarm));
+                case NodeAction.Quiesce(long id, _) ->
+                        feed(new NodeEvent.Quiesced(id, true, alarm));
                 case NodeAction.Publish(long id, var standing) ->
                         standings.compute(id, (_, _) -> standing.orElse(null));
                 default -> others.add(action);
@@ -66,7 +87,11 @@ final class NodeCoreTest {
     private void put(long id, String... nodes) {
         LogState.Builder partition = LogState.newBuilder().setName("log" + id).setId(id);
         for (String node : nodes) {
-            partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_VOTER).setTicket(TICKET);
+            partition
+                    .addCopiesBuilder()
+                    .setNode(node)
+                    .setPhase(Phase.PHASE_VOTER)
+                    .setTicket(TICKET);
         }
         all.putLogs(partition.getName(), partition.build());
         feed(new NodeEvent.CatalogueChanged(all.build(), SharedIds.of(all.build())));
@@ -91,7 +116,9 @@ final class NodeCoreTest {
 
     private NodeReport.Builder report(CopyReport.Builder replica) {
         NodeReport.Builder report = NodeReport.newBuilder().setEpoch(epoch);
-        all.getLogsMap().values().forEach(one -> report.putCopies(Assignments.group(one), replica.build()));
+        all.getLogsMap()
+                .values()
+                .forEach(one -> report.putCopies(Assignments.group(one), replica.build()));
         return report;
     }
 
@@ -113,7 +140,10 @@ final class NodeCoreTest {
         raft.setLeads(name.equals("a"));
         open(partitions, nodes);
         reports("a", report(raft));
-        reports("b", report(peer().setLeads(name.equals("b")).setIsQuiescent(true)).mergeFrom(ofB.build()));
+        reports(
+                "b",
+                report(peer().setLeads(name.equals("b")).setIsQuiescent(true))
+                        .mergeFrom(ofB.build()));
         reports("c", report(peer().setIsQuiescent(true)));
         pass(200);
         end(Step.Barrier.class, new Step.Done());
@@ -144,7 +174,8 @@ final class NodeCoreTest {
         load(2L, 7L << Integer.SIZE);
         end(Step.OnFiles.class, new Step.Found(CLAIMED));
         assertThat(running).extracting(Step::id).containsExactly(2L);
-        assertThat(works()).containsExactly(new Step.OnFiles(FileChange.DELETE_ALL, Optional.empty(), ""));
+        assertThat(works())
+                .containsExactly(new Step.OnFiles(FileChange.DELETE_ALL, Optional.empty(), ""));
 
         end(Step.OnFiles.class, new Step.Found(CLAIMED));
 
