@@ -90,11 +90,10 @@ final class PureDecisionsTest {
                     Stream.concat(
                                     access.getTarget().resolveMember().stream(),
                                     owner.getStaticInitializer().stream())
-                            .flatMap(
-                                    member ->
-                                            member instanceof JavaCodeUnit code
-                                                    ? Stream.of(code)
-                                                    : Stream.empty())
+                            .flatMap(member ->
+                                    member instanceof JavaCodeUnit code
+                                            ? Stream.of(code)
+                                            : Stream.empty())
                             .filter(seen::add)
                             .forEach(open::add);
                 } else if (!VALUES.matcher(owner.getName()).matches()
