@@ -47,12 +47,12 @@ final class LockedNode extends NodeImpl {
     private static final ScopedValue<Duration> ALLOWED_SILENCE = ScopedValue.newInstance();
 
     private final Quiescence quiescence;
+    private final Optional<SharedQueues> queues;
     private final Function<PeerId, Duration> slowness;
     private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
     private volatile Configuration voters = new Configuration(); // any thread may replace it
 
     private volatile boolean isStopping; // only ever becomes true
-    private volatile Runnable afterStop = () -> {}; // set once, by shareThreads
     private volatile AppliedPrefix applied = AppliedPrefix.NONE; // set once, by init
 
     /// Watches a node that is about to become a voter.
@@ -62,24 +62,34 @@ final class LockedNode extends NodeImpl {
         boolean vouchesFor(PeerId peer);
     }
 
+    /// @param isShared whether [GroupThreads] do the work of the node's own threads
     /// @param slowness how much longer than usual a peer may take to respond
     LockedNode(
-            String group, PeerId self, Quiescence quiescence, Function<PeerId, Duration> slowness) {
+            String group,
+            PeerId self,
+            boolean isShared,
+            Quiescence quiescence,
+            Function<PeerId, Duration> slowness) {
         super(group, self);
         this.quiescence = quiescence;
         this.slowness = slowness;
+        this.queues = isShared ? Optional.of(new SharedQueues(this, quiescence)) : Optional.empty();
     }
 
     @Override
     public boolean init(NodeOptions options) {
         boolean hasStarted =
-                ScopedValue.where(Quiescence.OF_NEW_TIMERS, quiescence)
+                QueueHook.with(queue -> queues.ifPresent(shared -> shared.adopt(queue)))
+                        .where(Quiescence.OF_NEW_TIMERS, quiescence)
                         .call(() -> super.init(options));
         if (hasStarted) {
             applied = AppliedPrefix.of(this);
             var group = (ReplicatorGroup) PrivateMember.REPLICATORS.get(this);
             PrivateMember.REPLICATORS.overrideResult(
                     this, PrivateMember.LAST_CONTACT, peer -> heardMillis(group, (PeerId) peer[0]));
+            if (queues.isPresent()) { // JRaft's pool for the responses has a queue of 40 KiB
+                PrivateMember.RESPONSE_POOL.set(getRpcService(), CallbackPool.SHARED);
+            }
         }
         return hasStarted;
     }
@@ -212,13 +222,6 @@ final class LockedNode extends NodeImpl {
         return CONFIRMING_READ.isBound();
     }
 
-    /// Lets [GroupThreads] do the work of the node's own threads; after the start.
-    void shareThreads() {
-        // JRaft's pool for the responses of one node has a queue of 40 KiB.
-        PrivateMember.RESPONSE_POOL.set(getRpcService(), CallbackPool.SHARED);
-        afterStop = PooledQueue.replaceThreadsOf(this, quiescence);
-    }
-
     /// Shuts the node down, and waits for that until `timeout`. A node that is stuck is left
     /// behind, and gets no more requests.
     void stop(Duration timeout) {
@@ -231,7 +234,7 @@ final class LockedNode extends NodeImpl {
             Thread.currentThread().interrupt();
         }
         NodeManager.getInstance().remove(this);
-        afterStop.run();
+        queues.ifPresent(SharedQueues::close);
     }
 
     // JRaft responds first, and releases its lock in the middle of the election that follows. If

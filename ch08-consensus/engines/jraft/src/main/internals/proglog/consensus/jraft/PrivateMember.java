@@ -1,12 +1,11 @@
 package proglog.consensus.jraft;
 
+import com.alipay.sofa.jraft.util.Endpoint;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.AccessibleObject;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.EnumMap;
@@ -52,29 +51,16 @@ enum PrivateMember {
     BEGIN_PAUSE(jraft("core.Replicator"), "void block(long, int)"),
     END_PAUSE(jraft("core.Replicator"), "void unBlockAndSendNow(ThreadId)"),
 
-    // For PooledQueue and SparseRing.
-    PROPOSAL_QUEUE(jraft("core.NodeImpl"), "Disruptor applyDisruptor"),
-    PROPOSAL_EVENT(jraft("core.NodeImpl$LogEntryAndClosure"), "new()"),
-    WRITE_QUEUE(jraft("storage.impl.LogManagerImpl"), "Disruptor disruptor"),
-    WRITE_EVENT(jraft("storage.impl.LogManagerImpl$StableClosureEvent"), "new()"),
-    APPLY_QUEUE(jraft("core.FSMCallerImpl"), "Disruptor disruptor"),
-    APPLY_EVENT(jraft("core.FSMCallerImpl$ApplyTask"), "new()"),
+    // For SharedQueues, PooledQueue and SparseRing.
     APPLY_THREAD(jraft("core.FSMCallerImpl"), "Thread fsmThread"),
-    READ_QUEUE(jraft("core.ReadOnlyServiceImpl"), "Disruptor readIndexDisruptor"),
-    READ_EVENT(jraft("core.ReadOnlyServiceImpl$ReadIndexEvent"), "new()"),
     READ_TIMER(
             jraft("core.ReadOnlyServiceImpl"), "ScheduledExecutorService scheduledExecutorService"),
-    QUEUE_CONSUMERS(disruptor("dsl.Disruptor"), "ConsumerRepository consumerRepository"),
-    QUEUE_EXECUTOR(disruptor("dsl.Disruptor"), "Executor executor"),
-    EXECUTOR_THREADS(disruptor("dsl.BasicExecutor"), "Queue threads"),
-    EVENT_PROCESSOR(disruptor("dsl.EventProcessorInfo"), "EventProcessor eventprocessor"),
+    EVENT_RING(disruptor("BatchEventProcessor"), "DataProvider dataProvider"),
     EVENT_HANDLER(disruptor("BatchEventProcessor"), "EventHandler eventHandler"),
     EXCEPTION_HANDLER(disruptor("BatchEventProcessor"), "ExceptionHandler exceptionHandler"),
     RING_SLOTS(disruptor("RingBufferFields"), "Object[] entries"),
-
-    // The same classes set these two fields, although they are final.
-    RING_SEQUENCER(disruptor("RingBufferFields"), "Sequencer sequencer"),
-    WAIT_STRATEGY(disruptor("AbstractSequencer"), "WaitStrategy waitStrategy");
+    // SparseRing sets this field, although it is final.
+    RING_SEQUENCER(disruptor("RingBufferFields"), "Sequencer sequencer");
 
     // Finding does not throw: in an initializer, only the first caller would learn the reason.
     private static final Map<PrivateMember, AccessibleObject> FOUND =
@@ -124,8 +110,6 @@ enum PrivateMember {
     private Optional<AccessibleObject> find(ClassLoader libraries) {
         try {
             return Stream.of(candidates(Class.forName(className, false, libraries)))
-                    // A synthetic constructor has a nameless parameter, and would look like new().
-                    .filter(member -> !((Member) member).isSynthetic())
                     .filter(member -> declaration.equals(declarationOf(member)))
                     .filter(AccessibleObject::trySetAccessible)
                     .findFirst();
@@ -135,9 +119,6 @@ enum PrivateMember {
     }
 
     private AccessibleObject[] candidates(Class<?> type) {
-        if (declaration.startsWith("new(")) {
-            return type.getDeclaredConstructors();
-        }
         return declaration.endsWith(")") ? type.getDeclaredMethods() : type.getDeclaredFields();
     }
 
@@ -145,11 +126,9 @@ enum PrivateMember {
         if (member instanceof Field field) {
             return field.getType().getSimpleName() + " " + field.getName();
         }
-        String name =
-                member instanceof Method method
-                        ? method.getReturnType().getSimpleName() + " " + method.getName()
-                        : "new";
-        return Stream.of(((Executable) member).getParameterTypes())
+        Method method = (Method) member;
+        String name = method.getReturnType().getSimpleName() + " " + method.getName();
+        return Stream.of(method.getParameterTypes())
                 .map(Class::getSimpleName)
                 .collect(Collectors.joining(", ", name + "(", ")"));
     }
@@ -184,12 +163,16 @@ enum PrivateMember {
         }
     }
 
-    /// Calls this constructor.
-    Object create() {
+    /// Defines a class of JRaft's package `util` from `classFile`, and sets its static `field`.
+    /// Fails with a [LinkageError] if that class is loaded already.
+    static void define(byte[] classFile, String field, Object value) {
         try {
-            return ((Constructor<?>) member()).newInstance();
+            MethodHandles.privateLookupIn(Endpoint.class, MethodHandles.lookup())
+                    .defineClass(classFile)
+                    .getField(field)
+                    .set(null, value);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(this + " has failed", e);
+            throw new IllegalStateException("cannot define a class of JRaft", e);
         }
     }
 

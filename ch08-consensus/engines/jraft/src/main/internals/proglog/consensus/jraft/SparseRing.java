@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Lets a Disruptor's ring give up its events, and creates each again when its slot is claimed.
 /// Thread-safe.
 ///
-/// A ring creates all its events at once, and those of JRaft's four rings are most of the memory of
-/// an idle group. This class takes the place of the ring's sequencer.
+/// A ring would create all its events at once, and those of JRaft's four rings would be most of the
+/// memory of an idle group. This class takes the place of the ring's sequencer.
 final class SparseRing implements Sequencer {
 
     private final Sequencer sequencer;

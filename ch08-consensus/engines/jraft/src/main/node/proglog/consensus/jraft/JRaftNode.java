@@ -129,6 +129,7 @@ final class JRaftNode implements AutoCloseable {
                     new LockedNode(
                             network.clusterId(),
                             self,
+                            resources.isShared(),
                             options.quiescence(),
                             peer -> network.channel(peer.getEndpoint().toString()).patience());
             JRaftNode opened = new JRaftNode(node, options, network, log, votes, config);
@@ -177,9 +178,6 @@ final class JRaftNode implements AutoCloseable {
             throw new IOException(
                     "Raft does not start: "
                             + failure().getNow("see JRaft's messages in the server log"));
-        }
-        if (isShared) {
-            node.shareThreads();
         }
     }
 

@@ -40,8 +40,8 @@ final class JRaftOptions extends NodeOptions {
         this.resources = resources;
     }
 
-    /// Sizes JRaft's buffers and thread pools; must be called before JRaft is used. System
-    /// properties that are set already stay.
+    /// Sizes JRaft's buffers and thread pools, and installs the [QueueHook]; must be called before
+    /// JRaft is used. System properties that are set already stay.
     ///
     /// JRaft caches no buffers: each sending thread would keep many of a MiB. The buffer for a
     /// piece of a snapshot starts with its full size, for it grows by a KiB at a time. The pools
@@ -51,6 +51,7 @@ final class JRaftOptions extends NodeOptions {
         setUnlessSet("jraft.byte_buf.size", MIB);
         setUnlessSet("jraft.internal.closure.threadpool.size.max", QUEUE);
         setUnlessSet("jraft.rpc.closure.threadpool.size.max", QUEUE);
+        QueueHook.install();
     }
 
     private static void setUnlessSet(String property, int value) {

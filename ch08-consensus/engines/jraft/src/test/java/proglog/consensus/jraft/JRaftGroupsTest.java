@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
@@ -126,15 +125,8 @@ final class JRaftGroupsTest {
     }
 
     @Test
-    void everyReplicaAppliesInOrderAfterItsOwnThreadsHaveEnded() {
+    void everyReplicaAppliesInOrderOnTheSharedThreads() {
         List<String> texts = IntStream.range(0, 200).mapToObj(i -> "text " + i).toList();
-        for (TestNode member : groups.getFirst()) {
-            Object applier = PrivateMember.FSM_CALLER.get(raft(member));
-            Object executor =
-                    PrivateMember.QUEUE_EXECUTOR.get(PrivateMember.APPLY_QUEUE.get(applier));
-            var threads = (Queue<?>) PrivateMember.EXECUTOR_THREADS.get(executor);
-            Background.until(() -> !((Thread) threads.element()).isAlive());
-        }
 
         groups.stream()
                 .flatMap(group -> texts.stream().map(group.getFirst()::propose))
@@ -145,6 +137,9 @@ final class JRaftGroupsTest {
             for (TestNode member : group) {
                 Background.until(() -> member.machine().applied().contains(texts.getLast()));
                 assertThat(member.machine().applied()).containsSequence(texts);
+                Object applier = PrivateMember.FSM_CALLER.get(raft(member));
+                assertThat(((Thread) PrivateMember.APPLY_THREAD.get(applier)).getName())
+                        .startsWith("raft-worker-");
             }
         }
     }
