@@ -40,8 +40,12 @@ final class DirectoryLock implements Closeable {
         this.held = held;
     }
 
-    /// Locks `directory`. Fails with the name of the process that has locked it.
-    static DirectoryLock acquire(Path directory) throws IOException {
+    /// Creates `directory` durably, and locks it. Fails with the name of the process that has
+    /// locked it.
+    static DirectoryLock acquire(Disk disk, Path directory) throws IOException {
+        if (!Files.exists(directory.resolve(NAME))) { // else an earlier call has synced the name
+            DurableFiles.createDirectories(disk, directory);
+        }
         Path held = directory.toRealPath();
         if (!HELD.add(held)) {
             throw new LogUnavailableException("%s is in use by %s".formatted(directory, self()));

@@ -138,6 +138,7 @@ public final class DurableFiles {
     /// Returns whether data was missing. Then a complete copy has replaced the file, so the file
     /// must not be open.
     public static boolean repairLostWrites(Path file, long from) throws IOException {
+        sync(file);
         return LostWrites.repair(file, from);
     }
 

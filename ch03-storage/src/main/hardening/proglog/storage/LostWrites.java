@@ -36,9 +36,8 @@ final class LostWrites {
 
     private LostWrites() {}
 
-    /// See [DurableFiles#repairLostWrites].
+    /// Like [DurableFiles#repairLostWrites], for a file that has just been synced.
     static boolean repair(Path file, long from) throws IOException {
-        DurableFiles.sync(file);
         if ((Files.size(file) <= SMALL_BYTES && isOnDisk(file, 0, SMALL_BYTES))
                 || isOnDisk(file, from - from % BLOCK_BYTES, BLOCK_BYTES)) {
             return false;
@@ -110,7 +109,11 @@ final class LostWrites {
         try (DataFile source = DISK.open(file, StandardOpenOption.READ)) {
             DurableFiles.write(DISK, copy, target -> copy(source, target));
         }
+        // After a crash, this file makes a log sync its directory.
+        Path unsynced =
+                Files.write(copy.resolveSibling("unsynced-" + copy.getFileName()), new byte[0]);
         DurableFiles.rename(copy, file);
+        Files.delete(unsynced);
     }
 
     private static void copy(DataFile source, DataFile target) throws IOException {

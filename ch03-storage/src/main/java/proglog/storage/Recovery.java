@@ -57,13 +57,14 @@ final class Recovery {
             Disk disk, SegmentFiles files, Store store, Index index, Producers producers)
             throws IOException {
         try {
+            boolean isBlank = store.size() == StoreHeader.BYTES; // synced before it got its name
             Recovery recovery = new Recovery(store, index, producers);
             recovery.walkToDamage();
             recovery.removeTornWrite();
             return Segment.active(
                     disk,
                     files,
-                    store.repaired(recovery.synced(), files),
+                    isBlank ? store : store.repaired(recovery.synced(), files),
                     index,
                     recovery.completeNext,
                     recovery.endsWithMark);

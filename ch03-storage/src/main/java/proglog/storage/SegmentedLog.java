@@ -113,8 +113,7 @@ public final class SegmentedLog implements CommitLog {
             InstantSource clock,
             StorageListener listener) {
         try {
-            DurableFiles.createDirectories(disk, directory);
-            DirectoryLock lock = DirectoryLock.acquire(directory);
+            DirectoryLock lock = DirectoryLock.acquire(disk, directory);
             try {
                 LogLoader.Loaded loaded = LogLoader.load(disk, directory, config);
                 SegmentedLog log =

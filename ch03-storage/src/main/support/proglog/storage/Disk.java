@@ -14,6 +14,6 @@ interface Disk {
     /// See [DurableFiles#syncDirectory].
     void syncDirectory(Path directory) throws IOException;
 
-    /// See [DurableFiles#repairLostWrites].
+    /// Like [DurableFiles#repairLostWrites], for a file that has just been synced.
     boolean repairLostWrites(Path path, long from) throws IOException;
 }

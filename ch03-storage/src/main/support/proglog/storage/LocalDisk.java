@@ -19,6 +19,6 @@ final class LocalDisk implements Disk {
 
     @Override
     public boolean repairLostWrites(Path path, long from) throws IOException {
-        return DurableFiles.repairLostWrites(path, from);
+        return LostWrites.repair(path, from);
     }
 }

@@ -1,6 +1,7 @@
 package proglog.storage;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import proglog.CorruptLogException;
 import proglog.Producers;
 
@@ -41,8 +43,10 @@ final class LogLoader {
     }
 
     private Loaded load() throws IOException {
-        SegmentFiles.deleteTemporary(directory);
-        disk.syncDirectory(directory); // a crash may have come before the names were synced
+        if (!hasSyncedNames()) {
+            disk.syncDirectory(directory); // a crash may have come before the names were synced
+            SegmentFiles.deleteTemporary(directory);
+        }
         List<SegmentFiles> files = withoutLeftovers(SegmentFiles.list(directory));
         List<Segment> opened = new ArrayList<>();
         try {
@@ -55,6 +59,17 @@ final class LogLoader {
                 e.addSuppressed(closing);
             }
             throw e;
+        }
+    }
+
+    // A store gets its index only after its name is synced, and loses it before a truncation
+    // replaces the store. Any other file may be of a change that was interrupted.
+    private boolean hasSyncedNames() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            List<Path> found =
+                    files.filter(file -> !file.endsWith(DirectoryLock.NAME)).sorted().toList();
+            SegmentFiles only = new SegmentFiles(directory, config.firstOffset());
+            return found.isEmpty() || found.equals(List.of(only.index(), only.store()));
         }
     }
 
@@ -136,6 +151,9 @@ final class LogLoader {
     /// Deletes the segments of earlier epochs: a crash interrupted the reset that was deleting
     /// them.
     private List<SegmentFiles> withoutLeftovers(List<SegmentFiles> files) throws IOException {
+        if (files.size() == 1) {
+            return files;
+        }
         List<Integer> epochs = new ArrayList<>();
         for (SegmentFiles each : files) {
             try (Store store = Store.open(disk, each)) {

@@ -78,8 +78,40 @@ final class DiskUseTest {
     }
 
     @Test
-    void syncsTheNamesThatItFinds() {
+    void syncsEachThingOnceWhenItOpensALogAgain() {
         ThreeSegments.write(directory);
+
+        open(ThreeSegments.CONFIG).close();
+
+        assertThat(all(Operation.SYNC_DIRECTORY))
+                .extracting(Call::file)
+                .containsExactly(directory.getFileName().toString());
+    }
+
+    @Test
+    void syncsTheNamesOfItsFirstSegmentOnlyAfterAnInterruptedChange() throws IOException {
+        SegmentFiles first = new SegmentFiles(directory, 0);
+        try (SegmentedLog log = SegmentedLog.open(directory, ThreeSegments.CONFIG)) {
+            log.append(Bytes.utf8("a"));
+        }
+        open(ThreeSegments.CONFIG).close();
+        assertThat(all(Operation.SYNC_DIRECTORY)).isEmpty();
+
+        Files.delete(first.index());
+        open(ThreeSegments.CONFIG).close();
+        assertThat(all(Operation.SYNC_DIRECTORY)).hasSize(1);
+
+        Path marker = directory.resolve("unsynced-" + first.temporary().getFileName());
+        Files.createFile(marker);
+        open(ThreeSegments.CONFIG).close();
+        assertThat(all(Operation.SYNC_DIRECTORY)).hasSize(2);
+        assertThat(marker).doesNotExist();
+    }
+
+    @Test
+    void syncsTheNamesThatItFinds() throws IOException {
+        ThreeSegments.write(directory);
+        Files.delete(directory.resolve(DirectoryLock.NAME)); // as before the first sync
 
         open(ThreeSegments.CONFIG).close();
 
