@@ -26,7 +26,7 @@ public record DirectoryOwner(String clusterId, String nodeName) {
 
     /// Claims `directory` for this node. Fails if another node owns it.
     public void claim(Path directory) throws IOException {
-        if (!Files.exists(directory.resolve(NAME))) {
+        if (!isWritten(directory)) {
             write(directory);
         }
         DirectoryOwner found = read(directory);
@@ -40,6 +40,11 @@ public record DirectoryOwner(String clusterId, String nodeName) {
                                     nodeName,
                                     clusterId));
         }
+    }
+
+    /// Whether `directory` has the file that names its owner.
+    public static boolean isWritten(Path directory) {
+        return Files.exists(directory.resolve(NAME));
     }
 
     /// Reads the owner of `directory`. Fails if it has none.

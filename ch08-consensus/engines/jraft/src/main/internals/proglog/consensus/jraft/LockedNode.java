@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
@@ -16,8 +17,11 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
+import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.util.RepeatedTimer;
 import com.alipay.sofa.jraft.util.Utils;
 import com.google.protobuf.Message;
 import java.time.Duration;
@@ -28,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +50,8 @@ final class LockedNode extends NodeImpl {
     private static final long CHANGE_MILLIS = 5_000;
     private static final ScopedValue<Boolean> CONFIRMING_READ = ScopedValue.newInstance();
     private static final ScopedValue<Duration> ALLOWED_SILENCE = ScopedValue.newInstance();
+    private static final ScopedValue<LongFunction<Optional<PeerId>>> DUE_VOTE =
+            ScopedValue.newInstance();
 
     private final Quiescence quiescence;
     private final Optional<SharedQueues> queues;
@@ -183,6 +190,50 @@ final class LockedNode extends NodeImpl {
         } finally {
             writeLock.unlock();
         }
+    }
+
+    /// Makes a follower in term 1 that has no entries the leader of that term, without votes, and
+    /// runs `first` before any other proposal. It waits for the lock.
+    void leadFirstTerm(Runnable first) {
+        writeLock.lock();
+        try {
+            if (getNodeState() == State.STATE_FOLLOWER
+                    && (long) PrivateMember.TERM.get(this) == 1
+                    && lastEntry().getIndex() == 0
+                    && getLeaderId() == null
+                    && getOptions().getInitialConf().contains(getServerId())) {
+                ((RepeatedTimer) PrivateMember.ELECTION_TIMER.get(this)).stop();
+                PrivateMember.ROLE.set(this, State.STATE_CANDIDATE);
+                PrivateMember.BECOME_LEADER.call(this);
+                first.run();
+            }
+        } finally {
+            writeLock.unlock();
+        }
+    }
+
+    private LogId lastEntry() {
+        return ((LogManager) PrivateMember.LOG_MANAGER.get(this)).getLastLogId(false);
+    }
+
+    @Override
+    public Message handleRequestVoteRequest(RequestVoteRequest request) {
+        return ScopedValue.where(DUE_VOTE, term -> dueVote(request, term))
+                .call(() -> super.handleRequestVoteRequest(request));
+    }
+
+    /// The candidate that this thread's node may vote for as it enters `term`, under its lock.
+    static Optional<PeerId> dueVote(long term) {
+        return DUE_VOTE.isBound() ? DUE_VOTE.get().apply(term) : Optional.empty();
+    }
+
+    // Raft's rule for a vote in a new term. The last entry counts even if it is not on the disk
+    // yet.
+    private Optional<PeerId> dueVote(RequestVoteRequest request, long term) {
+        LogId last = new LogId(request.getLastLogIndex(), request.getLastLogTerm());
+        return request.getTerm() == term && last.compareTo(lastEntry()) >= 0
+                ? Optional.ofNullable(PeerId.parsePeer(request.getServerId()))
+                : Optional.empty();
     }
 
     @Override

@@ -30,6 +30,10 @@ enum PrivateMember {
     SNAPSHOT_EXECUTOR(jraft("core.NodeImpl"), "SnapshotExecutor snapshotExecutor"),
 
     // For LockedNode.
+    TERM(jraft("core.NodeImpl"), "long currTerm"),
+    ROLE(jraft("core.NodeImpl"), "State state"),
+    ELECTION_TIMER(jraft("core.NodeImpl"), "RepeatedTimer electionTimer"),
+    BECOME_LEADER(jraft("core.NodeImpl"), "void becomeLeader()"),
     CHECK_QUORUM(jraft("core.NodeImpl"), "void handleStepDownTimeout()"),
     LAST_CONTACT(jraft("ReplicatorGroup"), "long getLastRpcSendTimestamp(PeerId)"),
     IS_LOADING_SNAPSHOT(jraft("storage.snapshot.SnapshotExecutorImpl"), "boolean loadingSnapshot"),

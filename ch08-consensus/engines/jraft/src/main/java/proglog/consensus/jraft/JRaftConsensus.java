@@ -59,11 +59,19 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
     }
 
     static Engine engine(ConsensusConfig config, PeerNetwork network, GroupResources resources) {
+        return engine(config, network, resources, Optional.empty());
+    }
+
+    static Engine engine(
+            ConsensusConfig config,
+            PeerNetwork network,
+            GroupResources resources,
+            Optional<String> foundedAt) {
         return new Engine() {
 
             @Override
             public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {
-                return JRaftConsensus.start(config, network, resources, machine);
+                return JRaftConsensus.start(config, network, resources, foundedAt, machine);
             }
 
             @Override
@@ -82,6 +90,7 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
             ConsensusConfig config,
             PeerNetwork network,
             GroupResources resources,
+            Optional<String> foundedAt,
             StateMachine<R> machine)
             throws IOException {
         JRaftNode raft =
@@ -89,6 +98,7 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
                         config,
                         network,
                         resources,
+                        foundedAt,
                         command ->
                                 NodeDirectory.isNote(command)
                                         ? Measure.NOTHING
@@ -239,6 +249,10 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
 
     void checkQuorum(Duration silence) {
         raft.node().checkQuorum(silence);
+    }
+
+    void leadFirstTerm() {
+        FirstTerm.lead(raft);
     }
 
     void standForElection(long term) {

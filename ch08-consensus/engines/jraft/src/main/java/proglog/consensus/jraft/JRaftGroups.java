@@ -57,6 +57,22 @@ public final class JRaftGroups {
         return JRaftConsensus.engine(config, group, resources);
     }
 
+    /// The same for a founder whose owner records the name of the group, the name of this node and
+    /// its first `raftAddress`. The engine does not store them again, so the owner must not start
+    /// it on the files of another group or node.
+    public Engine founder(ConsensusConfig config, PeerNetwork group, String raftAddress) {
+        return JRaftConsensus.engine(config, group, resources, Optional.of(raftAddress));
+    }
+
+    /// Makes this node the leader of term 1 without an election, if it is a founder that still is
+    /// as [BlankFiles#create] has made it for a group that is born with a leader.
+    ///
+    /// **The caller must make this call for one start of one member at most**, ever: the files do
+    /// not show that it was made. A second leader of term 1 would overwrite acknowledged entries.
+    public static void leadFirstTerm(Consensus<?> group) {
+        ((JRaftConsensus<?>) group).leadFirstTerm();
+    }
+
     /// Holds back the proposals of these groups and of the node's own group, until the result is
     /// run and for `limit` at most. Elections, reads and what was proposed before go on.
     public Runnable holdProposals(Duration limit) {

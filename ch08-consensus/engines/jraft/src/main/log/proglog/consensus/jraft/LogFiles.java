@@ -74,7 +74,6 @@ final class LogFiles implements AutoCloseable {
     /// Opens the log in `directory`, or creates it. Finishes an interrupted replacement first.
     static LogFiles open(Path directory, RaftLogSettings settings, StorageListener listener)
             throws IOException {
-        DurableFiles.createDirectories(directory);
         recover(directory);
         SegmentedLogConfig config =
                 SegmentedLogConfig.defaults()
@@ -88,6 +87,19 @@ final class LogFiles implements AutoCloseable {
                         .withMaxValueBytes(MAX_VALUE_BYTES)
                         .withFirstOffset(LogEnd.START.nextIndex());
         return new LogFiles(directory, config, settings, listener);
+    }
+
+    /// Creates an empty log in `directory`, unless there is one. A new log syncs the names beside
+    /// it first.
+    static void create(Path directory) throws IOException {
+        Files.createDirectories(current(directory)); // or the name of `directory` is synced, too
+        try {
+            SegmentedLogConfig config =
+                    SegmentedLogConfig.defaults().withFirstOffset(LogEnd.START.nextIndex());
+            openLog(current(directory), config, StorageListener.NONE).close();
+        } catch (LogUnavailableException failure) {
+            throw new IOException(failure.getMessage(), failure);
+        }
     }
 
     private static SegmentedLog openLog(

@@ -110,21 +110,27 @@ final class JRaftNode implements AutoCloseable {
     }
 
     /// Opens the node's files. The node joins its Raft group after [#start].
+    ///
+    /// @param foundedAt see [JRaftGroups#founder]
     static JRaftNode open(
             ConsensusConfig config,
             PeerNetwork network,
             GroupResources resources,
+            Optional<String> foundedAt,
             Function<Bytes, Measure> measure)
             throws IOException {
         JRaftOptions.setSystemProperties();
         PrivateMember.requireAll();
         PeerId self = JRaftOptions.peer(config.self());
-        new DirectoryOwner(network.clusterId(), config.self().name()).claim(config.directory());
+        if (foundedAt.isEmpty() || DirectoryOwner.isWritten(config.directory())) {
+            new DirectoryOwner(network.clusterId(), config.self().name()).claim(config.directory());
+        }
         RaftLog log = LogOpener.open(config, resources.isShared(), measure);
         try {
             JRaftOptions options = JRaftOptions.of(config, network, resources, log);
             StableStore votes = StableStore.open(config.directory());
-            new OnlyVoter(log, votes, config.self()).move(config.directory());
+            new OnlyVoter(log, votes, config.self()).move(config.directory(), foundedAt);
+            FirstTerm.prepare(config, log, votes);
             LockedNode node =
                     new LockedNode(
                             network.clusterId(),

@@ -2,7 +2,6 @@ package proglog.consensus.jraft;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.function.Function;
 import proglog.Bytes;
@@ -20,11 +19,11 @@ final class LogOpener {
             throws IOException {
         // An earlier process may have renamed the last snapshot without a sync. JRaft deletes the
         // older snapshots, so that rename must be durable.
-        Path snapshots = SnapshotDirectory.of(config.directory()).path();
-        if (Files.isDirectory(snapshots)) {
-            DurableFiles.syncDirectory(snapshots);
-        } else {
-            Files.createDirectory(snapshots); // opening the log syncs the names beside it
+        SnapshotDirectory snapshots = SnapshotDirectory.of(config.directory());
+        if (!Files.isDirectory(snapshots.path())) {
+            DurableFiles.createDirectories(snapshots.path());
+        } else if (snapshots.last().isPresent()) {
+            DurableFiles.syncDirectory(snapshots.path());
         }
         RaftLog log =
                 RaftLog.open(

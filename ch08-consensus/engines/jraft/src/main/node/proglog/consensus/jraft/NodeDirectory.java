@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class NodeDirectory {
 
     private volatile Map<String, ClusterNode> noted = Map.of(); // by raft address
     private final Map<String, ClusterNode> founders; // until they are noted
+    private volatile boolean areProposed; // the founders, in term 1; only ever becomes true
 
     NodeDirectory(Collection<ClusterNode> founders) {
         this.founders = byAddress(founders);
@@ -123,6 +125,17 @@ final class NodeDirectory {
         return node != null
                 ? node
                 : founders.getOrDefault(address, new ClusterNode(address, address, ""));
+    }
+
+    /// The founders, which the caller notes in term 1.
+    List<ClusterNode> takeFounders() {
+        areProposed = true;
+        return founders.values().stream().sorted(Comparator.comparing(ClusterNode::name)).toList();
+    }
+
+    /// Whether the leader of `term` has proposed to note the founders.
+    boolean areFoundersProposed(long term) {
+        return areProposed && term == 1;
     }
 
     /// The founders among `peers` that are not noted yet.

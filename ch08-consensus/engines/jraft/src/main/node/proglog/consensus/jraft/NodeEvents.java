@@ -12,7 +12,7 @@ record NodeEvents(JRaftNode raft, CommitIndexNotifier commitNotifier, NodeFailur
     public void leads(long term) {
         List<ClusterNode> missing =
                 raft.nodeDirectory().missing(raft.node().getCurrentConf().getPeers());
-        if (!missing.isEmpty()) {
+        if (!missing.isEmpty() && !raft.nodeDirectory().areFoundersProposed(term)) {
             var _ = raft.note(missing); // if it fails, the next leader tries again
         }
     }

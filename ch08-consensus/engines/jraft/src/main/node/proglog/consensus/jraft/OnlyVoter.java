@@ -52,10 +52,11 @@ record OnlyVoter(RaftLog log, StableStore votes, ClusterNode self) {
     }
 
     /// Updates the node's address in the configuration if it has moved and is the only voter: there
-    /// is no other leader that could do it. Notes the address in `directory`.
-    void move(Path directory) throws IOException {
+    /// is no other leader that could do it. Notes the address in `directory`, unless it is still
+    /// `first`, which the group's owner has recorded.
+    void move(Path directory, Optional<String> first) throws IOException {
         Path file = directory.resolve(ADDRESS);
-        String former = Files.exists(file) ? Files.readString(file).strip() : "";
+        String former = Files.exists(file) ? Files.readString(file).strip() : first.orElse("");
         if (former.equals(self.raftAddress())) {
             return;
         }

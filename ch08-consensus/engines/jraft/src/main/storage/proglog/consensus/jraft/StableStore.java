@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -22,9 +23,10 @@ import proglog.storage.PortableFiles;
 
 /// Stores the node's term, and its vote in that term. Thread-safe; JRaft calls it under its lock.
 ///
-/// A new file is written, synced and renamed, so that the disk has the old vote or the new one. If
-/// that fails, the node stops and the caller gets an exception: JRaft ignores the returned `false`,
-/// and would grant the vote.
+/// A vote as long as the last one overwrites it, with one sync. It lies in one sector, which a disk
+/// writes whole; if one does not, the checksum fails, and the node does not vote twice either. Any
+/// other vote is written to a new file, synced and renamed. If a write fails, the node stops and
+/// the caller gets an exception: JRaft ignores the returned `false`, and would grant the vote.
 ///
 /// A vote must succeed on a full disk, where another writer would take any block that becomes free.
 /// So the store keeps two blocks, and the file of the previous vote becomes the room for the next:
@@ -32,6 +34,10 @@ import proglog.storage.PortableFiles;
 /// ```text
 ///   vote.room ─▶ vote.tmp ─▶ vote ─▶ vote.old ─▶ vote.room
 /// ```
+///
+/// **The room has its name only while the vote and all names of the directory are synced**, so
+/// opening the store usually syncs nothing. Until the first vote, `vote.old` is the second block.
+/// Beside it an empty `vote` stands for [Vote#BORN]; without it an empty `vote` is corrupt.
 final class StableStore implements RaftMetaStorage {
 
     private static final Logger logger = LoggerFactory.getLogger(StableStore.class);
@@ -40,12 +46,37 @@ final class StableStore implements RaftMetaStorage {
     private final Path file;
     private final DiskCalls calls = new DiskCalls();
     private volatile Vote vote; // written under JRaft's lock
+    private volatile boolean isBorn; // and has stored no vote yet; written under JRaft's lock
     private volatile boolean failed; // written under JRaft's lock
     private volatile Optional<NodeImpl> node = Optional.empty(); // written when the node starts
 
-    private StableStore(Path file, Vote vote) {
+    private StableStore(Path file, Vote vote, boolean isBorn) {
         this.file = file;
         this.vote = vote;
+        this.isBorn = isBorn;
+    }
+
+    /// Work that syncs the names in a directory.
+    interface Sync {
+        void run() throws IOException;
+    }
+
+    /// Creates the store of a node that begins with [Vote#BORN], unless `directory` has a vote.
+    static void createBorn(Path directory, Sync names) throws IOException {
+        Path file = file(directory);
+        if (Files.notExists(file)) {
+            Files.write(previous(file), new byte[ROOM_BYTES]);
+            Files.createFile(file);
+        }
+        names.run();
+        if (file.toFile().length() == 0) {
+            allocate(room(file));
+        }
+    }
+
+    /// Whether the node in `directory` has ever stored a vote.
+    static boolean hasVoted(Path directory) {
+        return file(directory).toFile().length() > 0;
     }
 
     /// Opens the store in `directory`. A node that never voted has no file.
@@ -56,13 +87,32 @@ final class StableStore implements RaftMetaStorage {
         if (!Files.isDirectory(directory)) { // or else opening the log has synced its name
             DurableFiles.createDirectories(directory);
         }
-        Path file = directory.resolve("vote");
-        // An earlier process may have crashed after the rename, before it synced the directory.
-        DurableFiles.syncDirectory(directory);
-        Vote vote = Files.exists(file) ? Vote.decode(Files.readAllBytes(file), file) : Vote.NEVER;
-        StableStore store = new StableStore(file, vote);
-        store.reserve();
+        Path file = file(directory);
+        Optional<byte[]> found =
+                Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+        // After a power cut during the first vote, some file systems show zeros.
+        boolean isBorn =
+                found.filter(bytes -> Arrays.equals(bytes, new byte[bytes.length])).isPresent()
+                        && Files.exists(previous(file))
+                        && !Files.isSameFile(file, previous(file));
+        Vote vote =
+                isBorn
+                        ? Vote.BORN
+                        : found.map(bytes -> Vote.decode(bytes, file)).orElse(Vote.NEVER);
+        boolean hasVoted = found.isPresent() && !isBorn;
+        if (Files.notExists(room(file))) { // an earlier process may have crashed before its sync
+            if (hasVoted) {
+                var _ = DurableFiles.repairLostWrites(file, 0);
+            }
+            DurableFiles.syncDirectory(directory);
+        }
+        StableStore store = new StableStore(file, vote, isBorn);
+        store.reserve(hasVoted);
         return store;
+    }
+
+    private static Path file(Path directory) {
+        return directory.resolve("vote");
     }
 
     private static Path aside(Path file) {
@@ -75,6 +125,17 @@ final class StableStore implements RaftMetaStorage {
 
     private static Path previous(Path file) {
         return file.resolveSibling("vote.old");
+    }
+
+    /// Whether the node still has [Vote#BORN].
+    boolean isBorn() {
+        return isBorn;
+    }
+
+    /// Lets the only voter of a group that is born elect itself in term 1, as JRaft does when it
+    /// starts. That vote is not stored.
+    void precedeFirstTerm() {
+        vote = Vote.NEVER;
     }
 
     @Override
@@ -108,23 +169,24 @@ final class StableStore implements RaftMetaStorage {
 
     @Override
     public boolean setTermAndVotedFor(long term, PeerId peer) {
-        return store(Vote.of(term, peer));
+        // JRaft stores a candidate's term, and then the vote for it. One write does for both.
+        return store(Vote.of(term, peer.isEmpty() ? LockedNode.dueVote(term).orElse(peer) : peer));
     }
 
     // A crash may have left the room under another name, or the vote under two.
-    private void reserve() throws IOException {
+    private void reserve(boolean hasVoted) throws IOException {
         Path previous = previous(file);
         if (Files.exists(file) && Files.exists(previous) && Files.isSameFile(file, previous)) {
             Files.delete(previous);
         }
-        for (Path left : List.of(aside(file), previous)) {
+        for (Path left : hasVoted ? List.of(aside(file), previous) : List.of(aside(file))) {
             if (Files.isRegularFile(left) && Files.notExists(room(file))) {
                 PortableFiles.move(left, room(file), StandardCopyOption.ATOMIC_MOVE);
             }
         }
         Files.deleteIfExists(aside(file));
         allocate(room(file));
-        if (Files.exists(file)) {
+        if (hasVoted) {
             Files.deleteIfExists(previous);
         } else {
             allocate(previous); // the first vote has no predecessor
@@ -152,9 +214,9 @@ final class StableStore implements RaftMetaStorage {
     }
 
     // The rename of the vote is synced, so no crash makes the room the vote again.
-    private void keepRoom() {
+    private void keepRoom(Path spare) {
         try {
-            PortableFiles.move(previous(file), room(file), StandardCopyOption.ATOMIC_MOVE);
+            PortableFiles.move(spare, room(file), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) { // then another block is reserved
             logger.debug("the block of the previous vote is not reused", e);
         }
@@ -167,13 +229,35 @@ final class StableStore implements RaftMetaStorage {
             PortableFiles.move(room(file), aside, StandardCopyOption.ATOMIC_MOVE);
         }
         byte[] bytes = next.encode();
+        if (overwrite(bytes)) {
+            Files.deleteIfExists(previous(file));
+            keepRoom(aside);
+            return;
+        }
         try (RandomAccessFile written = new RandomAccessFile(aside.toFile(), "rw")) {
             written.write(bytes); // into the reserved block
             written.setLength(bytes.length);
-            written.getFD().sync();
         }
+        DurableFiles.sync(aside);
         keepPrevious();
         DurableFiles.rename(aside, file);
+        keepRoom(previous(file));
+    }
+
+    // A file that changes its length might reach the disk with the new bytes and the old length.
+    private boolean overwrite(byte[] bytes) throws IOException {
+        long length = file.toFile().length();
+        if (bytes.length > ROOM_BYTES || (length != bytes.length && !(isBorn && length == 0))) {
+            return false;
+        }
+        try (RandomAccessFile written = new RandomAccessFile(file.toFile(), "rw")) {
+            written.write(bytes);
+        } catch (IOException e) { // the first vote needs a block, and the room has one
+            logger.debug("{} is not overwritten", file, e);
+            return false;
+        }
+        DurableFiles.sync(file);
+        return true;
     }
 
     /// The writes of a vote that have not returned.
@@ -190,8 +274,10 @@ final class StableStore implements RaftMetaStorage {
             if (failed) {
                 throw new IOException("an earlier vote could not be stored");
             }
-            write(next);
-            keepRoom();
+            if (!next.equals(vote) && !(isBorn && next.term() == Vote.BORN.term())) {
+                write(next);
+                isBorn = false;
+            }
             vote = next;
             return true;
         } catch (IOException e) {

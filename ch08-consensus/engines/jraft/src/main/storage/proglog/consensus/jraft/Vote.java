@@ -24,6 +24,9 @@ record Vote(long term, String votedFor) {
     /// The vote of a new node.
     static final Vote NEVER = new Vote(0, "");
 
+    /// The vote of a node whose group is born with a leader: it is spent, on no node's address.
+    static final Vote BORN = new Vote(1, "first-leader:1");
+
     private static final int MAGIC = 0x504C5654; // PLVT
     private static final int VERSION = 1;
     private static final int OVERHEAD_BYTES = 24;

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.consensus.ClusterNode;
@@ -27,12 +28,12 @@ final class OnlyVoterTest {
             log.append(List.of(Logs.configuration(1, 1, voters)));
             Logs.append(log, 1, 10);
             StableStore votes = StableStore.open(directory);
-            new OnlyVoter(log, votes, BEFORE).move(directory);
+            new OnlyVoter(log, votes, BEFORE).move(directory, Optional.empty());
             assertThat(log.nextIndex()).isEqualTo(12);
 
-            new OnlyVoter(log, votes, NOW).move(directory);
+            new OnlyVoter(log, votes, NOW).move(directory, Optional.empty());
             long end = log.nextIndex();
-            new OnlyVoter(log, votes, NOW).move(directory);
+            new OnlyVoter(log, votes, NOW).move(directory, Optional.empty());
 
             assertThat(log.nextIndex()).isEqualTo(end);
             return EntryCodec.configuration(log.configurations().getLast())

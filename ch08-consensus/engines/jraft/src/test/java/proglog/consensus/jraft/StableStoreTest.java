@@ -117,7 +117,8 @@ final class StableStoreTest {
         assertThat(blocks).allSatisfy(block -> assertThat(block).isNotEmptyFile());
 
         for (int term = 0; term < 4; term++) {
-            StableStore.open(directory).setTermAndVotedFor(term, term < 2 ? A : PeerId.emptyPeer());
+            PeerId candidate = term % 2 == 0 ? A : PeerId.emptyPeer(); // each of another length
+            StableStore.open(directory).setTermAndVotedFor(term, candidate);
 
             assertThat(Files.isSameFile(file, blocks.get(term % 2))).isTrue();
             assertThat(StableStore.open(directory).getTerm()).isEqualTo(term);
@@ -133,11 +134,65 @@ final class StableStoreTest {
 
         StableStore store = StableStore.open(directory);
         assertThat(store.getTerm()).isEqualTo(7);
-        store.setTerm(8);
+        store.setTermAndVotedFor(8, A);
 
         assertThat(Files.isSameFile(file, reserved)).isTrue();
         assertThat(Vote.decode(Files.readAllBytes(directory.resolve("vote.room")), file).term())
                 .isEqualTo(7);
+    }
+
+    @Test
+    void overwritesAVoteOfTheSameLengthAndKeepsItsRoom() throws IOException {
+        StableStore store = StableStore.open(directory);
+        store.setTermAndVotedFor(7, A);
+        Path block = Files.createLink(directory.resolve("block"), file);
+
+        store.setTermAndVotedFor(8, new PeerId("10.0.0.2", 8402));
+
+        assertThat(Files.isSameFile(file, block)).isTrue();
+        assertThat(StableStore.open(directory).getVotedFor().getIp()).isEqualTo("10.0.0.2");
+        assertThat(directory.toFile().list()).containsOnly("vote", "vote.room", "block");
+    }
+
+    @Test
+    void aBornNodeHasSpentItsVoteInTermOneUntilItStoresAnother() throws IOException {
+        StableStore.createBorn(Files.createDirectory(directory), () -> {});
+
+        for (int start = 0; start < 2; start++) {
+            StableStore store = StableStore.open(directory);
+            assertThat(store.getTerm()).isEqualTo(1);
+            assertThat(store.getVotedFor().isEmpty()).isFalse();
+            assertThat(file).isEmptyFile();
+        }
+        StableStore.open(directory).setTermAndVotedFor(2, A);
+        StableStore.createBorn(directory, () -> {});
+
+        assertThat(StableStore.open(directory).isBorn()).isFalse();
+        assertThat(StableStore.open(directory).getVotedFor()).isEqualTo(A);
+    }
+
+    @Test
+    void aVoteThatIsEmptiedLaterIsCorruptAndNoSecondBirth() throws IOException {
+        StableStore.createBorn(Files.createDirectory(directory), () -> {});
+        StableStore.open(directory).setTermAndVotedFor(2, A);
+
+        Files.write(file, new byte[0]);
+
+        assertThatThrownBy(() -> StableStore.open(directory))
+                .isInstanceOf(CorruptLogException.class);
+    }
+
+    @Test
+    void aFirstVoteThatAPowerCutHasLeftAsZerosWasNeverGranted() throws IOException {
+        StableStore.createBorn(Files.createDirectory(directory), () -> {});
+        Files.move(directory.resolve("vote.room"), directory.resolve("vote.tmp"));
+        Files.write(file, new byte[30]);
+
+        StableStore store = StableStore.open(directory);
+        assertThat(store.isBorn()).isTrue();
+        store.setTermAndVotedFor(2, A);
+
+        assertThat(StableStore.open(directory).getVotedFor()).isEqualTo(A);
     }
 
     @Test
