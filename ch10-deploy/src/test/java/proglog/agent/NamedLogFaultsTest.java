@@ -80,8 +80,8 @@ final class NamedLogFaultsTest {
                                                     .contains("waits for the partition's leader")
                                             && TestLogs.copy(now, "c").getProblem().isEmpty());
             assertThat(fenced.getLeader()).isEmpty();
-            assertThat(TestLogs.directory(agents, "b", info).toFile().list())
-                    .containsExactlyInAnyOrder("ticket", "unopened");
+            assertThat(TestLogs.directory(agents, "b", info).resolve("vote")).isEmptyFile();
+            assertThat(TestLogs.copy(fenced, "b").getNext()).isZero();
             Background.until(() -> agents.isReady("c"));
 
             agents.launch("a");

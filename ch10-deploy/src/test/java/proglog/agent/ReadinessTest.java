@@ -145,7 +145,7 @@ final class ReadinessTest {
                 LogInfo stranded = client.logs().describe("stranded");
                 Path lostLog = TestLogs.directory(agents, "c", client.logs().describe("log"));
                 Path lostVote = TestLogs.directory(agents, "c", client.logs().describe("vote"));
-                String ticket = Files.readString(lostLog.resolve("ticket"));
+                List<String> ticket = TestLogs.tickets(lostLog);
                 List.of("b", "c").forEach(agents::stop);
                 Files.move(lostLog.resolve("log"), folder.resolve("lost-log"));
                 Files.delete(lostVote.resolve("vote"));
@@ -161,7 +161,7 @@ final class ReadinessTest {
                     });
                 }
 
-                assertThat(lostLog.resolve("ticket")).content().isNotEqualTo(ticket);
+                assertThat(TestLogs.tickets(lostLog)).hasSize(1).isNotEqualTo(ticket);
                 assertThat(Path.of(lostVote + ".damaged")).exists();
                 for (String name : List.of("log", "vote")) {
                     CopyInfo own = TestLogs.copy(client.logs().describe(name), "c");

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import proglog.Background;
@@ -24,6 +25,13 @@ final class TestLogs {
                 .data()
                 .resolve("logs")
                 .resolve(HexFormat.of().toHexDigits(log.getId()));
+    }
+
+    /// The names of the tickets in the `directory` of a replica that was born.
+    static List<String> tickets(Path directory) {
+        return List.of(
+                Objects.requireNonNull(
+                        directory.toFile().list((_, name) -> name.startsWith("ticket-"))));
     }
 
     /// Restarts `nodes` without their replicas of `log`, and waits until it has no leader.

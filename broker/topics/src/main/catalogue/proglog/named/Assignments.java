@@ -22,6 +22,16 @@ final class Assignments {
         return "log-" + Long.toHexString(partition.getId()) + "-" + partition.getGeneration();
     }
 
+    /// Whether `partition` was born with a leader, so that its replicas begin in term 1.
+    static boolean isBorn(LogState partition) {
+        return !partition.getFirstLeader().isEmpty();
+    }
+
+    /// The new `partition`, born with its preferred leader. That needs [ClusterFormat#BIRTHS].
+    static LogState born(LogState partition) {
+        return partition.toBuilder().setFirstLeader(partition.getCopies(0).getNode()).build();
+    }
+
     /// The id of the partition whose Raft group is `group`.
     static long id(String group) {
         return Long.parseUnsignedLong(group, "log-".length(), group.lastIndexOf('-'), 16);

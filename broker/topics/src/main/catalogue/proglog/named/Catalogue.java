@@ -181,6 +181,7 @@ final class Catalogue {
         return partition.toBuilder()
                 .setGeneration(partition.getGeneration() + 1)
                 .clearFounders()
+                .clearFirstLeader()
                 .clearCopies()
                 .addCopies(
                         CopyState.newBuilder().setNode(node).setPhase(CopyState.Phase.PHASE_SEED))

@@ -54,6 +54,9 @@ final class ClusterFormat {
     /// The registry holds the [AgeClock].
     static final int AGE_CLOCK = ALLOCATED_IDS;
 
+    /// A new partition names its first leader. A node of the format before would stand for term 1.
+    static final int BIRTHS = ALLOCATED_IDS;
+
     /// The newest format that this node reads.
     static final int OWN = ALLOCATED_IDS;
 

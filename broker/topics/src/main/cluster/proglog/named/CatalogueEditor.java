@@ -199,13 +199,18 @@ record CatalogueEditor(
     ///
     /// The leader makes the change. All founders of a partition claim at the same time, and of
     /// their own changes only one would take effect in each round.
-    void claim(Claim own) {
-        Leadership now = cluster.leadership();
-        if (now.isSelf() || now.leader().isEmpty()) {
-            store(List.of(own));
-        } else {
-            claims.commit(List.of(own), all -> claimAt(now.leader().orElseThrow(), all));
-        }
+    ///
+    /// @param sync runs once before the claims that are sent together, and is the same for all
+    void claim(Claim own, Runnable sync) {
+        claims.commit(
+                List.of(own),
+                all -> {
+                    sync.run();
+                    Leadership now = cluster.leadership();
+                    now.leader()
+                            .filter(_ -> !now.isSelf())
+                            .ifPresentOrElse(leader -> claimAt(leader, all), () -> store(all));
+                });
     }
 
     private void claimAt(ClusterNode leader, List<Claim> all) {

@@ -34,7 +34,7 @@ final class ElectionTurns {
         elections = 0;
     }
 
-    /// Records that the replica is in the term `current` at `nanos`.
+    /// Records that the replica is in the term `current` at `nanos`; 0 in a new partition.
     void see(long current, long nanos) {
         if (current != term) {
             termSince = term < 0 ? Optional.empty() : Optional.of(nanos);

@@ -16,13 +16,15 @@ import proglog.named.v1.LogState;
 /// @param damage why the replica could not be opened with these files
 /// @param wasShared whether several partitions have had this id
 /// @param wasOpen whether this process has had the replica open
+/// @param isComplete see [Birth#isComplete]
 record FilePlan(
         FileView files,
         Optional<LogState> partition,
         Optional<CopyState> own,
         Optional<String> damage,
         boolean wasShared,
-        boolean wasOpen) {
+        boolean wasOpen,
+        boolean isComplete) {
 
     /// The next step; empty while the replica must wait for the catalogue.
     Optional<Work> next() {
@@ -51,7 +53,9 @@ record FilePlan(
     // proposal is in doubt is proposed again, because the first proposal may still be committed.
     private Work claim(LogState wanted, CopyState replica) {
         if (files.ticket() != 0 && files.ticket() != replica.getTicket() && !files.hasLog()) {
-            return new Step.StoreClaim(PartitionEdit.claim(wanted, replica, files.ticket()));
+            return isComplete
+                    ? new Step.StoreClaim(PartitionEdit.claim(wanted, replica, files.ticket()))
+                    : change(FileChange.COMPLETE);
         }
         return change(mayBeLast() ? FileChange.KEEP_LAST : FileChange.NEW_TICKET);
     }

@@ -28,6 +28,7 @@ final class Lifecycle {
     private final NodeView view;
     private final Lanes lanes;
     private final Agenda agenda;
+    private final Birth birth = new Birth();
     private ReplicaLife life = new Closed();
     private Optional<Standing> published = Optional.empty();
     private Urgency raised = Urgency.NONE; // until the replica rests
@@ -134,7 +135,15 @@ final class Lifecycle {
     // corrupt files may be the only files with some record.
     private Optional<Work> plan(FileView files, Optional<String> damage) {
         Optional<Work> work =
-                new FilePlan(files, view.partition(id), own(), damage, wasShared, wasOpen).next();
+                new FilePlan(
+                                files,
+                                view.partition(id),
+                                own(),
+                                damage,
+                                wasShared,
+                                wasOpen,
+                                birth.isComplete(files))
+                        .next();
         if (work.isEmpty()) {
             life = new Waiting(wanted().orElseThrow());
             problem = "";
@@ -161,11 +170,13 @@ final class Lifecycle {
     void ended(Step step, Step.Result result) {
         if (step.lane() == Lane.FILES || step.lane() == Lane.CLAIMS) {
             hasBegun = true;
+            boolean hasBirthright =
+                    step.work() instanceof Step.Open opening && birth.takeRight(opening, view.self);
             switch (result) {
                 case Step.Failed(String reason) -> fail(reason);
                 case Step.Corrupt(var files, var damage) -> life = new Corrupt(files, damage);
                 case Step.Found(var files) -> life = found((Step.OnFiles) step.work(), files);
-                case Step.Done _, Step.Listed _ -> done(step.work());
+                case Step.Done _, Step.Listed _ -> done(step.work(), hasBirthright);
             }
         } else if (life instanceof Opened(var replica) && !replica.ended(step, result)) {
             publish();
@@ -176,6 +187,7 @@ final class Lifecycle {
 
     // The catalogue may have changed during a removal.
     private ReplicaLife found(Step.OnFiles step, FileView files) {
+        birth.see(step.change(), files);
         boolean isGone =
                 switch (step.change()) {
                     case DELETE, SET_ASIDE_FORMER -> view.partition(id).isPresent();
@@ -184,12 +196,12 @@ final class Lifecycle {
         return isGone && wanted().isEmpty() ? new Deleted() : new Inspected(files);
     }
 
-    private void done(Work work) {
+    private void done(Work work, boolean hasBirthright) {
         Optional<String> failure = open().flatMap(OpenReplica::failure);
         if (failure.isPresent() && wanted().isPresent()) {
             fail(failure.get());
         } else if (work instanceof Step.Open(var partition, var replica, _)) {
-            life = new Opened(new OpenReplica(node, partition, replica.getTicket()));
+            life = new Opened(new OpenReplica(node, partition, replica.getTicket(), hasBirthright));
             wasOpen = true;
             problem = "";
         } else if (!(work instanceof Step.StoreClaim)) {

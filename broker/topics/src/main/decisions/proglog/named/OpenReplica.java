@@ -32,6 +32,7 @@ final class OpenReplica {
     private SyncMark sync = SyncMark.NEVER;
     private boolean isOrphaned = true; // it knows of no leader that is alive
     private boolean isInLine;
+    private boolean hasBirthright; // see Birth
     private boolean isSettled;
     private long candidacy = -1; // the term in which it has taken its turn
     private long steadyNanos = NEVER; // the preferred leader has been fit for long enough then
@@ -40,11 +41,12 @@ final class OpenReplica {
     private long quorumNanos;
     private long entryNanos;
 
-    OpenReplica(NodeContext node, LogState partition, long ticket) {
+    OpenReplica(NodeContext node, LogState partition, long ticket, boolean hasBirthright) {
         this.node = node;
         this.view = node.view();
         this.id = partition.getId();
         this.ticket = ticket;
+        this.hasBirthright = hasBirthright;
         this.openedNanos = view.now;
         this.replicas = view.replicas(partition);
     }
@@ -127,7 +129,7 @@ final class OpenReplica {
     }
 
     private Optional<Work> stand(long term, Urgency urgency) {
-        turns.see(term, view.now);
+        turns.see(isNew(term) ? 0 : term, view.now);
         List<String> voters = isOrphaned ? Assignments.voters(replicas.partition()) : List.of();
         List<String> orphans =
                 voters.stream()
@@ -142,7 +144,16 @@ final class OpenReplica {
             isInLine = !takeTurn(voters, orphans, term, urgency);
             candidacy = isInLine ? -1 : term;
         }
-        return candidacy == term ? Optional.of(new Step.Stand(term)) : Optional.empty();
+        boolean isBorn = hasBirthright && isNew(term);
+        return candidacy != term
+                ? Optional.empty()
+                : Optional.of(isBorn ? new Step.LeadFirstTerm() : new Step.Stand(term));
+    }
+
+    // Whether the replica has seen neither an election nor an entry.
+    private boolean isNew(long term) {
+        return term == Birth.firstTerm(replicas.partition())
+                && seen.orElseThrow().report().getLastIndex() == 0;
     }
 
     // In a new partition, a replica that is still being opened keeps its turn. If another replica
@@ -153,7 +164,7 @@ final class OpenReplica {
                 voters.stream()
                         .filter(one ->
                                 orphans.contains(one)
-                                        || (term == 0 && view.report(one).isPresent()))
+                                        || (isNew(term) && view.report(one).isPresent()))
                         .toList();
         // The first election waits a turn for such a replica, which would reject all calls.
         int skipped = line.size() > orphans.size() ? 1 : 0;
@@ -243,7 +254,10 @@ final class OpenReplica {
             case Step.Barrier(long began) when isDone && began >= openedNanos ->
                     sync = sync.afterBarrier(began, view.now);
             case Step.Barrier _ -> {}
-            case Step.Stand _ -> candidacy = -1;
+            case Step.Stand _, Step.LeadFirstTerm _ -> {
+                candidacy = -1;
+                hasBirthright = false;
+            }
             case Step.CheckQuorum _ -> quorumNanos = view.after(QUORUM_PERIOD);
             case Step.ProposeEntry _ -> entryNanos = view.after(ENTRY_PERIOD);
             default -> {

@@ -49,8 +49,10 @@ record Step(Lane lane, long id, Work work) implements NodeAction {
     /// that are *set aside* replace those that were set aside before.
     enum FileChange {
         NONE,
-        /// Sets a log aside, and writes a new random ticket.
+        /// Sets a log aside, and writes a new random ticket and blank files.
         NEW_TICKET,
+        /// Finishes a [#NEW_TICKET] that may have been interrupted.
+        COMPLETE,
         /// Keeps files that may be the last with an acknowledged record.
         KEEP_LAST,
         /// Keeps the files of another partition with the same id.
@@ -68,7 +70,8 @@ record Step(Lane lane, long id, Work work) implements NodeAction {
         DELETE_ALL
     }
 
-    /// Stores a ticket in the catalogue, as [PartitionEdit#of] says.
+    /// Syncs the name of the replica's directory, and stores its ticket in the catalogue, as
+    /// [PartitionEdit#of] says.
     record StoreClaim(Claim claim) implements Work {}
 
     /// Makes the closed replica the only voter of a new generation, and stores that and its ticket
@@ -85,6 +88,10 @@ record Step(Lane lane, long id, Work work) implements NodeAction {
     /// Makes the replica a candidate unless it is past `term`. The step keeps its place in the lane
     /// until the replica knows a leader, or for two seconds.
     record Stand(long term) implements Work {}
+
+    /// Makes the replica the leader of term 1 without an election, unless it has left that term. It
+    /// keeps its place in the lane like [Stand]. Only a [Birth] allows it.
+    record LeadFirstTerm() implements Work {}
 
     /// Makes the leader step down if no majority has responded within `silence`.
     record CheckQuorum(Duration silence) implements Work {}

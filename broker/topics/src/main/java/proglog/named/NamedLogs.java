@@ -125,6 +125,7 @@ public final class NamedLogs implements AutoCloseable {
                         config.electionTimeout().multipliedBy(2),
                         request -> routes().reconciler().report(request));
         reports.commonConfig().dateBy(config.directory());
+        ReplicaFiles.syncRoot(config.directory()); // an earlier process may not have done that
         DiskSpace disk = DiskSpace.of(config.directory());
         admission.heed(disk);
         ReplicaContext node =

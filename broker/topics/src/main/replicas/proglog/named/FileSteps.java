@@ -21,8 +21,9 @@ record FileSteps(ReplicaContext node, ReplicaFiles files) {
             case NONE -> {}
             case NEW_TICKET -> {
                 files.setAside();
-                var _ = files.newTicket();
+                var _ = files.newTicket(step.partition().orElseThrow());
             }
+            case COMPLETE -> files.complete(step.partition().orElseThrow());
             case KEEP_LAST -> logLast(files.setAsideForGood(), step.partition());
             case KEEP_SHARED -> logShared(files.setAsideForGood());
             case KEEP_SHARED_ASIDE -> logShared(files.keepAsideForGood());
@@ -92,7 +93,7 @@ record FileSteps(ReplicaContext node, ReplicaFiles files) {
         }
         Recovery recovery = History.begin(partition, node.config(partition));
         Optional<Long> proposed = files.ticket();
-        long ticket = proposed.isPresent() ? proposed.get() : files.newTicket();
+        long ticket = proposed.isPresent() ? proposed.get() : files.newTicket(partition);
         node.editor()
                 .edit(
                         partition,

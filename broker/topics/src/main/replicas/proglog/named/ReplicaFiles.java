@@ -10,12 +10,15 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.engine.DirectoryOwner;
+import proglog.consensus.jraft.BlankFiles;
 import proglog.consensus.jraft.NodeFiles;
+import proglog.named.v1.LogState;
 import proglog.storage.DurableFiles;
 
 /// The directory of a replica. Immutable, but for the files.
@@ -23,7 +26,8 @@ import proglog.storage.DurableFiles;
 /// ```text
 ///   logs/<id>/           the files of a node of chapter 8
 ///   logs/<id>/ticket     the random number that the catalogue must have, too
-///   logs/<id>/unopened   from the ticket until the first opening: then no `log/` is missing
+///   logs/<id>/ticket-<n> the same in a partition that was born with a leader: a name needs no sync
+///   logs/<id>/unopened   of an earlier version, until the first opening: then no `log/` is missing
 ///   logs/<id>/separated  under an id that was shared: these files are the remaining partition's
 ///   logs/<id>.damaged/   the files that were set aside last
 ///   logs/<id>.conflict-1/ and so on: files with committed entries that the cluster has lost
@@ -31,6 +35,9 @@ import proglog.storage.DurableFiles;
 record ReplicaFiles(Path directory) {
 
     private static final String LOGS = "logs";
+    private static final String TICKET = "ticket";
+    private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,18}");
+    private static final SecureRandom RANDOM = new SecureRandom();
     private static final String UNOPENED = "unopened";
     private static final String SEPARATED = "separated";
     private static final String ASIDE = ".damaged";
@@ -58,8 +65,21 @@ record ReplicaFiles(Path directory) {
         }
     }
 
-    private Path ticketFile() {
-        return directory.resolve("ticket");
+    /// Syncs the names of all replicas in `data` at once.
+    static void syncRoot(Path data) {
+        try {
+            if (Files.isDirectory(root(data))) {
+                DurableFiles.syncDirectory(root(data));
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private List<String> ticketFiles() {
+        return names("").stream()
+                .filter(name -> name.equals(TICKET) || name.startsWith(TICKET + "-"))
+                .toList();
     }
 
     Path aside() {
@@ -68,11 +88,15 @@ record ReplicaFiles(Path directory) {
 
     /// Its ticket; empty if there is none that can be read.
     Optional<Long> ticket() throws IOException {
-        return Files.exists(ticketFile())
-                ? Optional.of(Bytes.wrap(Files.readAllBytes(ticketFile())).toUtf8().strip())
-                        .filter(text -> text.matches("[1-9]\\d{0,18}"))
-                        .map(Long::parseUnsignedLong)
-                : Optional.empty();
+        List<String> found = ticketFiles();
+        if (found.size() != 1) {
+            return Optional.empty();
+        }
+        String number =
+                found.getFirst().equals(TICKET)
+                        ? Bytes.wrap(Files.readAllBytes(directory.resolve(TICKET))).toUtf8().strip()
+                        : found.getFirst().substring(TICKET.length() + 1);
+        return Optional.of(number).filter(NUMBER.asMatchPredicate()).map(Long::parseUnsignedLong);
     }
 
     /// What the core has to know about these files, on the node with the directory `data`.
@@ -87,11 +111,16 @@ record ReplicaFiles(Path directory) {
                 hasLog ? group() : "",
                 hasConflictNote(),
                 hasDamageNote(),
-                hasLog && hasDefaultLogConflict(data),
+                hasDefaultLogConflict(data),
                 aside.hasLog() ? Optional.of(aside.view(data)) : Optional.empty());
     }
 
+    // Only a founder of a born partition has a log without an owner, and only in generation 0.
     private String group() {
+        if (!DirectoryOwner.isWritten(directory)) {
+            long id = HexFormat.fromHexDigitsToLong(directory.getFileName().toString(), 0, 16);
+            return Assignments.group(LogState.newBuilder().setId(id).build());
+        }
         try {
             return DirectoryOwner.read(directory).clusterId();
         } catch (IOException _) {
@@ -99,19 +128,46 @@ record ReplicaFiles(Path directory) {
         }
     }
 
-    /// Writes a new ticket, durably, and returns it. If its 63 random bits repeated the former
-    /// ticket, a replica that has lost its files would not be fenced, and could vote twice.
-    long newTicket() throws IOException {
-        long ticket = new SecureRandom().nextLong(1, Long.MAX_VALUE);
-        DurableFiles.createDirectories(directory);
-        DurableFiles.replace(directory.resolve(UNOPENED), "");
-        DurableFiles.replace(ticketFile(), ticket + System.lineSeparator());
+    /// Writes a new ticket for a replica of `partition`, and blank files unless it has a log. All
+    /// is durable after [#syncRoot]. If the ticket's 63 random bits repeated the former ticket, a
+    /// replica that has lost its files would not be fenced, and could vote twice.
+    long newTicket(LogState partition) throws IOException {
+        long ticket = RANDOM.nextLong(1, Long.MAX_VALUE);
+        if (!Files.isDirectory(directory.resolveSibling(""))) {
+            DurableFiles.createDirectories(directory.resolveSibling(""));
+        }
+        Files.createDirectories(directory);
+        deleteTicket();
+        if (Assignments.isBorn(partition)) {
+            Files.createFile(directory.resolve(TICKET + "-" + ticket));
+        } else {
+            DurableFiles.replace(directory.resolve(TICKET), ticket + System.lineSeparator());
+        }
+        if (Files.exists(directory.resolve("log"))) {
+            complete(partition);
+        } else {
+            new BlankFiles(directory).create(Assignments.isBorn(partition));
+        }
         return ticket;
     }
 
-    /// Whether the replica has not taken part in its group since it got its ticket.
+    /// Finishes a [#newTicket] that may have been interrupted. Only for a ticket that the catalogue
+    /// lacks: beside a stored one, a missing log is lost and must not be made again.
+    void complete(LogState partition) throws IOException {
+        if (!hasLog()) {
+            new BlankFiles(directory).create(Assignments.isBorn(partition));
+        }
+        DurableFiles.syncDirectory(directory);
+    }
+
+    /// Whether the replica has stored neither an entry nor a vote since it got its ticket.
     boolean isUnopened() {
-        return Files.exists(directory.resolve(UNOPENED));
+        // A born replica has its vote from the start, and would begin in term 0 without it.
+        boolean lacksVote =
+                Files.notExists(directory.resolve(TICKET))
+                        && Files.notExists(directory.resolve("vote"));
+        return Files.exists(directory.resolve(UNOPENED))
+                || (!lacksVote && new BlankFiles(directory).areComplete());
     }
 
     void markOpened() throws IOException {
@@ -131,8 +187,9 @@ record ReplicaFiles(Path directory) {
         }
     }
 
+    /// Whether it has a log, other than the blank one of [#newTicket].
     boolean hasLog() {
-        return !names("log").isEmpty();
+        return !names("log").isEmpty() && !new BlankFiles(directory).areAll();
     }
 
     private List<String> names(String subdirectory) {
@@ -217,10 +274,15 @@ record ReplicaFiles(Path directory) {
     }
 
     void delete() throws IOException {
-        if (Files.deleteIfExists(ticketFile())) { // first: what is left then is no replica
+        deleteTicket(); // first: what is left then is no replica
+        delete(directory);
+    }
+
+    private void deleteTicket() throws IOException {
+        for (String name : ticketFiles()) {
+            Files.delete(directory.resolve(name));
             DurableFiles.syncDirectory(directory);
         }
-        delete(directory);
     }
 
     void deleteAside() throws IOException {

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,9 +125,11 @@ final class Steps {
                 return take(chore);
             }
             case Step.Seed(var partition) -> files.seed(partition);
-            case Step.StoreClaim(var claim) -> node.editor().claim(claim);
+            case Step.StoreClaim(var claim) ->
+                    node.editor().claim(claim, () -> ReplicaFiles.syncRoot(node.data()));
             case Step.Close _ -> open.close(step.id());
             case Step.Stand(long term) -> stand(raft(replica), term);
+            case Step.LeadFirstTerm _ -> elect(raft(replica), 1, JRaftGroups::leadFirstTerm);
             case Step.CheckQuorum(var silence) -> JRaftGroups.checkQuorum(raft(replica), silence);
             case Step.Transfer(var successors) -> await(transfer(raft(replica), successors));
             case Step.ChangeVoters(var partition, var change) ->
@@ -187,17 +190,21 @@ final class Steps {
     }
 
     private static void stand(Consensus<?> raft, long term) {
+        if (JRaftGroups.term(raft) == term) {
+            elect(raft, term + 1, _ -> JRaftGroups.standForElection(raft, term));
+        }
+    }
+
+    private static void elect(Consensus<?> raft, long term, Consumer<Consensus<?>> begin) {
         CompletableFuture<Void> elected = new CompletableFuture<>();
         try (var _ =
                 raft.listen(now -> {
-                    if (now.term() > term && now.leader().isPresent()) {
+                    if (now.term() >= term && now.leader().isPresent()) {
                         elected.complete(null);
                     }
                 })) {
-            if (JRaftGroups.term(raft) == term) {
-                JRaftGroups.standForElection(raft, term);
-                elected.completeOnTimeout(null, ELECTION.toMillis(), TimeUnit.MILLISECONDS).join();
-            }
+            begin.accept(raft);
+            elected.completeOnTimeout(null, ELECTION.toMillis(), TimeUnit.MILLISECONDS).join();
         }
     }
 

@@ -28,7 +28,7 @@ final class TopicDraft implements Edit.Target {
     private final LongSupplier ids;
     private final Deadline elections;
     private @Nullable Descriptions reports;
-    private boolean needsFormat; // that of allocated ids
+    private boolean needsFormat; // that of allocated ids and of births
 
     TopicDraft(TopicChanges changes, CatalogueState base, Deadline deadline) {
         this.changes = changes;
@@ -69,8 +69,12 @@ final class TopicDraft implements Edit.Target {
             changes.requireFormat(settings.format(), base, there);
         }
         List<LogState> after = creation.applyTo(placement, settings, adopts, ids);
-        needsFormat |= allocates && after.size() > there.size();
-        return after;
+        if (!allocates || after.size() == there.size()) {
+            return after;
+        }
+        needsFormat = true;
+        after.stream().skip(there.size()).map(Assignments::born).toList().forEach(draft::put);
+        return draft.partitions(creation.topic());
     }
 
     // Only a leader knows of every acknowledged record.

@@ -146,6 +146,13 @@ final class CatalogueTest {
     }
 
     @Test
+    void aRecoveredPartitionHasNoFirstLeader() {
+        LogState born = ORDERS.toBuilder().setFirstLeader("b").build();
+
+        assertThat(Assignments.isBorn(Catalogue.seeded(born, "a"))).isFalse();
+    }
+
+    @Test
     void stopsAtAChangeOfALaterVersion() {
         assertThatThrownBy(() -> apply(5, Change.newBuilder()))
                 .isInstanceOf(CorruptLogException.class);

@@ -24,7 +24,8 @@ final class FilePlanTest {
         "VOTER, 0, '', NEW_TICKET",
         "VOTER, 7, '', NEW_TICKET",
         "VOTER, 8, log, NEW_TICKET",
-        "VOTER, 8, unopened, StoreClaim",
+        "VOTER, 8, unopened, COMPLETE",
+        "VOTER, 8, unopened complete, StoreClaim",
         "VOTER, 8, log leaving, none",
         "VOTER, 8, log clusterConflict, KEEP_LAST",
         "VOTER, 7, log damage, SET_ASIDE_CORRUPT",
@@ -73,7 +74,8 @@ final class FilePlanTest {
                         Assignments.on(partition.build(), "a"),
                         Optional.empty(),
                         has.test("shared"),
-                        has.test("wasOpen"));
+                        has.test("wasOpen"),
+                        has.test("complete"));
 
         assertThat(plan.next().map(FilePlanTest::name).orElse("none")).isEqualTo(step);
     }

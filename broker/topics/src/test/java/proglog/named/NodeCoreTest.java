@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import proglog.consensus.ClusterNode;
 import proglog.named.Step.Chore;
 import proglog.named.Step.FileChange;
@@ -44,6 +46,7 @@ final class NodeCoreTest {
     private Optional<String> leader = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private Optional<Duration> alarm = Optional.empty();
+    private long term = 4;
     private long epoch = 1;
     private long now;
 
@@ -53,7 +56,7 @@ final class NodeCoreTest {
                 case Step step -> running.add(step);
                 case NodeAction.Observe(var partition) -> {
                     looks.add(partition.getId());
-                    var view = new RaftView(raft.build(), leader, 4, 0, NODES, false, failure);
+                    var view = new RaftView(raft.build(), leader, term, 0, NODES, false, failure);
                     feed(new NodeEvent.Observed(partition.getId(), view));
                 }
                 case NodeAction.Quiesce(long id, _) ->
@@ -236,6 +239,71 @@ final class NodeCoreTest {
 
         assertThat(works()).containsExactly(new Step.Stand(4));
         assertThat(looks).hasSizeLessThanOrEqualTo(4);
+    }
+
+    private void putBorn(String firstLeader, Phase phase, long ticket) {
+        LogState.Builder partition = LogState.newBuilder().setName("log1").setId(1);
+        partition.addCopiesBuilder().setNode("a").setPhase(phase).setTicket(ticket);
+        Stream.of("b", "c")
+                .forEach(node ->
+                        partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_FOUNDER));
+        all.putLogs("log1", partition.setFirstLeader(firstLeader).build());
+        feed(new NodeEvent.CatalogueChanged(all.build(), SharedIds.of(all.build())));
+    }
+
+    private static Step.Found blank(long ticket, boolean hadConflict) {
+        return new Step.Found(
+                new FileView(
+                        ticket,
+                        false,
+                        ticket != 0,
+                        false,
+                        "",
+                        false,
+                        false,
+                        hadConflict,
+                        Optional.empty()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "new, true",
+        "ticket found before its claim, false",
+        "ticket found after its claim, false",
+        "another first leader, false",
+        "joined after a lost disk, false",
+        "catalogue may have gone back, false",
+        "opening failed, false"
+    })
+    void onlyAProvablyNewReplicaLeadsTheFirstTermAndOnlyOnce(String past, boolean leads) {
+        String first = past.startsWith("another") ? "b" : "a";
+        term = 1;
+        raft.setTerm(0);
+        putBorn(first, Phase.PHASE_FOUNDER, past.endsWith("after its claim") ? TICKET : 0);
+        load();
+        end(Step.OnFiles.class, blank(past.startsWith("ticket found") ? TICKET : 0, false));
+        if (!past.endsWith("after its claim")) {
+            end(Step.OnFiles.class, blank(TICKET, past.startsWith("catalogue")));
+            putBorn(
+                    first,
+                    past.startsWith("joined") ? Phase.PHASE_VOTER : Phase.PHASE_FOUNDER,
+                    TICKET);
+            end(Step.StoreClaim.class, new Step.Done());
+        }
+        if (past.equals("opening failed")) {
+            end(Step.Open.class, new Step.Failed("no space"));
+            pass(3000);
+            end(Step.OnFiles.class, blank(TICKET, false));
+        }
+        end(Step.Open.class, new Step.Done());
+        Stream.of("b", "c")
+                .forEach(node -> reports(node, report(peer().setTerm(0).setIsOrphaned(true))));
+        pass(100);
+
+        assertThat(works()).containsExactly(leads ? new Step.LeadFirstTerm() : new Step.Stand(1));
+        end(Work.class, new Step.Done());
+        pass(3000);
+        assertThat(works()).containsExactly(new Step.Stand(1));
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import proglog.BackgroundFailures;
 import proglog.Deadline;
 import proglog.consensus.PeerNetwork;
@@ -163,6 +167,24 @@ final class ReconcilerTest {
 
         assertThat(open(first)).isNotSameAs(replica);
         assertThat(ReplicaFiles.of(directory, 1).ticket()).isEqualTo(ticket);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, '', 0", "8, b, 8"})
+    void namesAFirstLeaderOnlyWithAFormatThatStopsEarlierNodes(
+            int reported, String first, int written) {
+        node.reports(reported, LogState.getDefaultInstance(), CopyReport.getDefaultInstance());
+        ScriptedNode.await(() -> node.context.reports().of("b").isPresent());
+        var draft =
+                new TopicDraft(
+                        new TopicChanges(new Routes(node.context, reconciler)),
+                        node.catalogue.state(),
+                        Deadline.never());
+
+        var created = draft.create(new TopicCreation("t", 0, 2, 7, Map.of(), false, List.of()));
+
+        assertThat(created).extracting(LogState::getFirstLeader).containsExactly(first, first);
+        assertThat(draft.all().getFormat()).isEqualTo(written);
     }
 
     @Test

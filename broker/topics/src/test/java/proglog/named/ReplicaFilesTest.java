@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.named.v1.LogState;
 
 final class ReplicaFilesTest {
 
@@ -27,16 +28,60 @@ final class ReplicaFilesTest {
         Files.writeString(file, "x");
     }
 
-    @Test
-    void keepsItsTicketAndIgnoresACorruptOne() throws IOException {
-        long ticket = files.newTicket();
-        assertThat(files.isUnopened()).isTrue();
-        files.markOpened();
-        assertThat(files.isUnopened()).isFalse();
-        assertThat(files.ticket()).contains(ticket);
+    private static LogState partition(String firstLeader) {
+        return LogState.newBuilder().setId(7).setFirstLeader(firstLeader).build();
+    }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a"})
+    void keepsItsTicketAndIgnoresACorruptOne(String firstLeader) throws IOException {
+        long ticket = files.newTicket(partition(firstLeader));
+
+        assertThat(files.ticket()).contains(ticket);
         create("ticket");
         assertThat(files.ticket()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"vote", "node", "log/00000000000000000002.store"})
+    void hasNoLogWhileItsFilesAreBlank(String name) throws IOException {
+        var _ = files.newTicket(partition("a"));
+        assertThat(files.hasLog()).isFalse();
+        assertThat(files.isUnopened()).isTrue();
+
+        create(name);
+
+        assertThat(files.hasLog()).isTrue();
+        assertThat(files.isUnopened()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"vote", "log/00000000000000000001.store"})
+    void blankFilesOfWhichOneIsLostAreNotOpened(String lost) throws IOException {
+        var _ = files.newTicket(partition("a"));
+
+        Files.delete(files.directory().resolve(lost));
+
+        assertThat(files.hasLog()).isFalse();
+        assertThat(files.isUnopened()).isFalse();
+    }
+
+    @Test
+    void aLogWithoutAnOwnerIsOfGenerationZero() throws IOException {
+        var _ = files.newTicket(partition("a"));
+        create("vote");
+
+        assertThat(files.view(data).group()).isEqualTo("log-7-0");
+    }
+
+    @Test
+    void heedsTheMarkerOfAnEarlierVersionUntilItIsOpened() throws IOException {
+        create("unopened");
+        assertThat(files.isUnopened()).isTrue();
+
+        files.markOpened();
+
+        assertThat(files.isUnopened()).isFalse();
     }
 
     @Test

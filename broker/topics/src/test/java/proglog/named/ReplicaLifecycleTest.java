@@ -112,7 +112,7 @@ final class ReplicaLifecycleTest {
 
     @Test
     void proposesTheSameTicketAgainAfterACrash() throws IOException {
-        long ticket = files.newTicket();
+        long ticket = files.newTicket(partition);
         var _ = opened();
 
         assertThat(assigned().getTicket()).isEqualTo(ticket);

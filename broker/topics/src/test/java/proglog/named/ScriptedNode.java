@@ -179,10 +179,14 @@ final class ScriptedNode {
     }
 
     void reports(LogState partition, CopyReport replica) {
+        reports(ClusterFormat.OWN, partition, replica);
+    }
+
+    void reports(int format, LogState partition, CopyReport replica) {
         ofPeer =
                 Optional.of(
                         NodeReport.newBuilder()
-                                .setFormat(ClusterFormat.OWN)
+                                .setFormat(format)
                                 .setMaxCopies(10)
                                 .putCopies(Assignments.group(partition), replica)
                                 .build());

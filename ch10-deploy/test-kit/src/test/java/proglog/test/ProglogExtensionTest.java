@@ -81,6 +81,10 @@ final class ProglogExtensionTest {
             proglog.logs().create("orders");
             long id = proglog.logs().describe("orders").getId();
             Path copy = data.resolve("logs").resolve(HexFormat.of().toHexDigits(id));
+            Path ticket;
+            try (var found = Files.newDirectoryStream(copy, "ticket-*")) {
+                ticket = found.iterator().next();
+            }
             for (int file = 0; file < 10_000; file++) {
                 Files.createFile(copy.resolve("file-" + file));
             }
@@ -88,9 +92,7 @@ final class ProglogExtensionTest {
             proglog.logs().delete("orders");
             assertThat(
                             Deadline.after(Duration.ofSeconds(30))
-                                    .poll(
-                                            Duration.ofMillis(1),
-                                            () -> Files.notExists(copy.resolve("ticket"))))
+                                    .poll(Duration.ofMillis(1), () -> Files.notExists(ticket)))
                     .as("the deletion has begun")
                     .isTrue();
         }
