@@ -71,7 +71,7 @@ final class Lifecycle {
         } else if (life instanceof Opened(var replica) && mayStayOpen(replica)) {
             lanes.cancel(Lane.FILES, id);
             agenda.add(id, urgency() == Urgency.IN_USE || (view.isStopping && !isResting));
-            if (replica.endRest()) {
+            if (replica.losesTrack()) {
                 publish();
             }
         } else {

@@ -34,6 +34,7 @@ final class OpenReplica {
     private boolean isInLine;
     private boolean hasBirthright; // see Birth
     private boolean isSettled;
+    private boolean hasPassedBarrier; // however late
     private long candidacy = -1; // the term in which it has taken its turn
     private long steadyNanos = NEVER; // the preferred leader has been fit for long enough then
     // No step of each kind begins earlier.
@@ -235,24 +236,36 @@ final class OpenReplica {
                 : Optional.empty();
     }
 
+    // On an overloaded node every barrier is late, and so is every look. A replica that has passed
+    // one
+    // barrier, however late, and has all that its leader reports, needs neither to be in sync.
     private Optional<Work> catchUp(RaftView raft, Optional<PartitionLeader> reported) {
-        if (!sync.isInSync(view.now, view.asked)) {
-            return raft.leader().filter(_ -> !isOrphaned).map(_ -> new Step.Barrier(view.now));
-        }
+        sync = sync.woken(view.asked);
+        boolean isInSync = sync.isInSync(view.now, view.asked);
         if (reported.isPresent()) {
             String leader = reported.get().name();
+            long end = replicas.report(leader).getNext();
             long askedNanos = view.asked.getOrDefault(leader, 0L);
-            sync = sync.following(raft.committed(), replicas.report(leader).getNext(), askedNanos);
+            if (hasPassedBarrier && raft.committed() >= end) {
+                sync = SyncMark.reaching(leader, end, askedNanos);
+                return Optional.empty();
+            } else if (isInSync) {
+                sync = sync.following(raft.committed(), end, askedNanos);
+            }
         }
-        return Optional.empty();
+        return raft.leader()
+                .filter(_ -> !isInSync && !isOrphaned)
+                .map(_ -> new Step.Barrier(view.now));
     }
 
     /// Returns whether `step` may have changed Raft, so that a look is due.
     boolean ended(Step step, Step.Result result) {
         boolean isDone = result instanceof Step.Done;
         switch (step.work()) {
-            case Step.Barrier(long began) when isDone && began >= openedNanos ->
-                    sync = sync.afterBarrier(began, view.now);
+            case Step.Barrier(long began) when isDone && began >= openedNanos -> {
+                sync = sync.afterBarrier(began, view.now);
+                hasPassedBarrier = true;
+            }
             case Step.Barrier _ -> {}
             case Step.Stand _, Step.LeadFirstTerm _ -> {
                 candidacy = -1;
@@ -273,14 +286,19 @@ final class OpenReplica {
 
     /// No look follows until something changes.
     void rest() {
-        sync = sync.resting(seen.flatMap(RaftView::leader));
+        RaftView raft = seen.orElseThrow();
+        sync = sync.resting(raft.leader(), raft.report().getNext());
     }
 
-    /// Returns whether the replica has rested until now.
-    boolean endRest() {
-        boolean hasRested = sync.restsOn().isPresent();
-        sync = sync.woken(view.asked);
-        return hasRested;
+    /// Returns whether the leader's reports have kept the replica in sync, and do so no longer.
+    boolean losesTrack() {
+        boolean isLost =
+                sync.restsOn()
+                        .map(replicas::report)
+                        .filter(its -> !its.getLeads() || its.getNext() > sync.target())
+                        .isPresent();
+        sync = isLost ? sync.woken(view.asked) : sync;
+        return isLost;
     }
 
     private CopyReport.Builder report(RaftView raft) {

@@ -9,11 +9,12 @@ import java.util.Optional;
 /// A replica gets in sync by a Raft barrier that takes at most five seconds: it has then applied
 /// all that was committed. It stays in sync while it reaches each end that the leader reports
 /// within ten seconds, which costs no further messages. The gap between the limits prevents
-/// flapping.
+/// flapping. A replica that has passed any barrier is also in sync by having all that the leader
+/// reports, and stays so for as long as the leader reports no more.
 ///
 /// @param since when it last had all that the leader had; empty until it has caught up
 /// @param target the offset to reach next
-/// @param restsOn the leader of a resting replica, whose unchanged reports keep it in sync
+/// @param restsOn the leader, if its unchanged reports keep the replica in sync
 record SyncMark(Optional<Long> since, long target, Optional<String> restsOn) {
 
     static final SyncMark NEVER = new SyncMark(Optional.empty(), 0, Optional.empty());
@@ -38,8 +39,13 @@ record SyncMark(Optional<Long> since, long target, Optional<String> restsOn) {
         return end >= Math.min(target, leadersEnd) ? at(nanos, leadersEnd) : this;
     }
 
-    SyncMark resting(Optional<String> leader) {
-        return new SyncMark(since, target, leader);
+    /// The mark of a replica that has all that `leader` had at `nanos`.
+    static SyncMark reaching(String leader, long leadersEnd, long nanos) {
+        return new SyncMark(Optional.of(nanos), leadersEnd, Optional.of(leader));
+    }
+
+    SyncMark resting(Optional<String> leader, long end) {
+        return new SyncMark(since, end, leader);
     }
 
     /// The mark that later reports no longer move.

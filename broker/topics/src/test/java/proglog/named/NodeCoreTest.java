@@ -160,6 +160,38 @@ final class NodeCoreTest {
     }
 
     @Test
+    void aLateBarrierAndTheLeadersReportBringAReplicaInSync() {
+        leader = Optional.of("b");
+        open(1, "a", "b", "c");
+        reports("b", report(peer().setLeads(true).setNext(1)));
+        pass(6000);
+        end(Step.Barrier.class, new Step.Done());
+        pass(6000);
+        end(Step.Barrier.class, new Step.Done());
+        assertThat(standing().report().getIsBehind()).as("it lacks a record").isTrue();
+
+        reports("b", report(peer().setLeads(true)), standing().group());
+        pass(200);
+
+        assertThat(standing().report().getIsBehind()).isFalse();
+        assertThat(running).isEmpty();
+    }
+
+    @Test
+    void aReplicaThatWaitsForItsLookStaysInSyncUntilItsLeaderReportsMore() {
+        rest(1, "b");
+        feed(new NodeEvent.RaftChanged(1));
+        now += 60_000 * MILLI;
+        reports("b", report(peer().setLeads(true)));
+        assertThat(standing().sync().isInSync(now, core.standing().asked())).isTrue();
+
+        now += 11_000 * MILLI;
+        reports("b", report(peer().setLeads(true).setNext(1)), standing().group());
+
+        assertThat(standing().sync().isInSync(now, core.standing().asked())).isFalse();
+    }
+
+    @Test
     void touchesNoFilesUntilItsCatalogueIsCurrent() {
         put(1, "a");
         pass(0);

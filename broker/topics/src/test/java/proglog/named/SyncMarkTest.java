@@ -56,7 +56,7 @@ final class SyncMarkTest {
     @Test
     void aRestingReplicaIsInSyncForAsLongAsItsLeaderIsKnownToBeUnchanged() {
         Map<String, Long> asked = Map.of("b", 600 * SECOND, "c", 700 * SECOND);
-        mark = mark.resting(Optional.of("b"));
+        mark = mark.resting(Optional.of("b"), 0);
         assertThat(mark.isInSync(610 * SECOND, asked)).isTrue();
         assertThat(mark.isInSync(611 * SECOND, asked)).isFalse();
 
