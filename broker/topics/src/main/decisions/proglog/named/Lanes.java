@@ -21,6 +21,9 @@ import proglog.named.Step.Work;
 /// no others.
 final class Lanes {
 
+    private static final long SLOW_ELECTION_NANOS = 1_000_000_000;
+    private static final int FEWEST_ELECTIONS = 2;
+
     private record Place(Urgency urgency, long number) {}
 
     private static final Comparator<Place> ORDER =
@@ -35,6 +38,8 @@ final class Lanes {
     private final List<Line> lines = Stream.of(Lane.values()).map(_ -> new Line()).toList();
     private final int narrowest;
     private int filesWidth;
+    private int electionsWidth = Lane.ELECTIONS.width; // for partitions that are not in use
+    private long halvedNanos;
     private boolean isHeld;
     private long offers;
 
@@ -84,7 +89,7 @@ final class Lanes {
         if ((lane == Lane.FILES && isHeld) || (lane == Lane.BALANCE && areRecovering())) {
             return false;
         }
-        int width = lane == Lane.FILES ? filesWidth : lane.width;
+        int width = width(lane);
         SequencedMap<Long, Long> running = line(lane).running;
         return running.size() < width
                 || running.sequencedValues().reversed().stream()
@@ -92,8 +97,25 @@ final class Lanes {
                         .anyMatch(began -> nanos - began >= lane.patienceNanos);
     }
 
-    void end(Step step) {
-        line(step.lane()).running.remove(step.id());
+    private int width(Lane lane) {
+        if (lane == Lane.ELECTIONS && line(lane).waiting.firstKey().urgency() != Urgency.IN_USE) {
+            return electionsWidth;
+        }
+        return lane == Lane.FILES ? filesWidth : lane.width;
+    }
+
+    // Once Raft's messages wait longer than their timeouts, each further election only adds to the
+    // wait. So slow elections halve their lane, once for all that were in flight together.
+    void end(Step step, long nanos) {
+        Long began = line(step.lane()).running.remove(step.id());
+        if (step.lane() != Lane.ELECTIONS || began == null) {
+            return;
+        } else if (nanos - began < SLOW_ELECTION_NANOS) {
+            electionsWidth = Math.min(electionsWidth + 1, Lane.ELECTIONS.width);
+        } else if (began >= halvedNanos) {
+            electionsWidth = Math.max(electionsWidth / 2, FEWEST_ELECTIONS);
+            halvedNanos = nanos;
+        }
     }
 
     void hold(boolean holds) {

@@ -165,7 +165,7 @@ final class NodeCore {
         }
     }
 
-    // A replica that rests is in sync up to `asked`, so that moves only after it has been touched.
+    // A replica with all records is in sync up to `asked`, so that moves only after its touch.
     private void reported(NodeEvent.Reported event) {
         Optional<NodeReport> before = view.report(event.node());
         Optional<NodeReport> now = event.report();
@@ -201,7 +201,7 @@ final class NodeCore {
     }
 
     private void ended(Step step, Step.Result result) {
-        lanes.end(step);
+        lanes.end(step, view.now);
         if (step.lane() != Lane.CHORES) {
             with(step.id(), replica -> replica.ended(step, result));
             return;

@@ -38,7 +38,34 @@ final class LanesTest {
     }
 
     private void end(long id) {
-        lanes.end(Objects.requireNonNull(running.remove(id)));
+        end(id, 0);
+    }
+
+    private void end(long id, long nanos) {
+        lanes.end(Objects.requireNonNull(running.remove(id)), nanos);
+    }
+
+    @Test
+    void slowElectionsHalveTheirLaneOnceAndQuickOnesWidenIt() {
+        offer(Lane.ELECTIONS, Urgency.NONE, 1, 200);
+        long second = 1_000_000_000;
+        long now = 0;
+        for (int width : List.of(32, 16, 8, 4, 2, 2)) {
+            List<Long> ids = begin(now);
+            assertThat(ids).hasSize(width);
+            now += second;
+            for (long id : ids) {
+                end(id, now);
+            }
+        }
+        for (long id : begin(now)) {
+            end(id, now + second - 1);
+        }
+        assertThat(begin(now + second)).hasSize(4);
+
+        offer(Lane.ELECTIONS, Urgency.IN_USE, 1000, 50);
+
+        assertThat(begin(now + second)).as("those in use have the whole lane").hasSize(28);
     }
 
     @Test
