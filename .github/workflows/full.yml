@@ -22,10 +22,12 @@ jobs:
           - kubernetes
           - kafka-oracle
           - kafka-suites
+          - simulator
           - torture-short
           - torture-upgrade
           - torture-five-nodes
           - torture-idle
+          - torture-idle-busy
           - torture-overload
           - torture-growth
           - torture-engines

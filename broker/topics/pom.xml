@@ -20,7 +20,7 @@
     <pit.classes>*.AccessService,*.AccessVersion,*.ActiveProducer,*.Agenda,*.Agenda$*,*.BatchTable,*.BatchTable$*,*.Catalogue,*.Chores,*.ClusterAcl,*.Committed,*.Decision,*.Deliveries,*.EarlyCall,*.ElectionTurns,*.EvictedIds,*.Explanation,*.Explanation$*,*.FilePlan,*.FileRules,*.FileView,*.GroupDescriptions,*.GroupStore,*.GroupStore$*,*.History,*.Holder,*.Holdings,*.Holdings$*,*.IdleIds,*.KafkaBatch,*.Lanes,*.Lanes$*,*.Lifecycle,*.Markers,*.Network,*.NodeAction,*.NodeAction$*,*.NodeContext,*.NodeCore,*.NodeEvent,*.NodeEvent$*,*.NodeView,*.OffsetRanges,*.OffsetsRetention,*.OpenReplica,*.Origin,*.PartitionNames,*.PartitionTransactions,*.PartitionTransactions$*,*.Passwords,*.Permission,*.Placement,*.Principal,*.RaftView,*.RecentAborts,*.RecentAborts$*,*.ReplicaLife,*.ReplicaLife$*,*.ReplicaSet,*.Rest,*.Rosters,*.Rosters$*,*.Rule,*.RuleChanges,*.RuleChecks,*.RuleIndex,*.RuleIndex$*,*.RuleLines,*.Sequences,*.Sequences$*,*.Standing,*.Standing$*,*.Step,*.Step$*,*.StoredAccess,*.StoredAccess$*,*.SyncMark,*.TimeIndex,*.TimeIndex$*,*.Transaction,*.Transaction$*,*.TransactionCoordinator,*.TransactionCoordinator$*,*.TransactionRoom,*.TransactionStore,*.Urgency,*.VoterStep,*.VoterStep$*</pit.classes>
     <pit.score>85</pit.score>
     <pit.processes>4</pit.processes>
-    <pit.excludedTests>*MandateTest,*PartitionTest,*ReassignmentsTest,*RegistrationTest,*TransactionalReplicaTest</pit.excludedTests>
+    <pit.excludedTests>*MandateTest,*PartitionTest,*ReassignmentsTest,*RegistrationTest,*SimulatorTest,*SimulatorProofTest,*TransactionalReplicaTest</pit.excludedTests>
   </properties>
 
   <dependencies>
@@ -168,6 +168,17 @@
                 <source>src/main/catalogue</source>
                 <source>src/main/shares</source>
                 <source>src/main/disk</source>
+              </sources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>simulator</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/test/simulator</source>
               </sources>
             </configuration>
           </execution>
