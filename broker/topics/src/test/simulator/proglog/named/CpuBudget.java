@@ -70,8 +70,7 @@ final class CpuBudget {
     private final DoubleSupplier cores;
     private final Deque<Worker> runnable = new ArrayDeque<>();
     private final List<Runnable> overdue = new ArrayList<>();
-    private final Runnable endSlice = () -> whenRunning(this.pay);
-    private final Runnable pay = this::pay;
+
     private long slice;
     private boolean isBusy;
     private boolean isPaused;
@@ -104,7 +103,7 @@ final class CpuBudget {
             isBusy = true;
             Worker next = runnable.getFirst();
             slice = Math.min(next.jobs.getFirst().left, next.credit);
-            time.after((long) (slice / cores.getAsDouble()), endSlice);
+            time.after((long) (slice / cores.getAsDouble()), () -> whenRunning(this::pay));
         }
     }
 

@@ -1,6 +1,7 @@
 package proglog.named;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
 import proglog.named.v1.CatalogueState;
@@ -38,7 +38,7 @@ final class SimulatedCluster {
 
     private final Map<Integer, List<ClusterNode>> addresses = new HashMap<>();
     private final Map<Long, String> names = new HashMap<>(); // of all partitions ever, by id
-    private final long[] steps = new long[Step.Lane.values().length];
+    private final Map<Step.Lane, Long> steps = new EnumMap<>(Step.Lane.class);
     private BiConsumer<SimulatedProcess, Step.Lane> onStep = (_, _) -> {};
 
     private long numbers;
@@ -107,7 +107,7 @@ final class SimulatedCluster {
     }
 
     void began(SimulatedProcess process, Step step) {
-        steps[step.lane().ordinal()]++;
+        steps.merge(step.lane(), 1L, Long::sum);
         onStep.accept(process, step.lane());
     }
 
@@ -117,18 +117,14 @@ final class SimulatedCluster {
 
     /// How many steps all nodes have begun.
     long steps() {
-        return LongStream.of(steps).sum();
+        return steps.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /// The state of all replicas, and the steps so far.
     String summary() {
-        Stream<String> replicas = processes().map(SimulatedProcess::summary);
-        Stream<String> lanes =
-                Stream.of(Step.Lane.values())
-                        .filter(lane -> steps[lane.ordinal()] > 0)
-                        .map(lane -> lane + " " + steps[lane.ordinal()]);
-        return replicas.collect(Collectors.joining("; "))
-                + lanes.collect(Collectors.joining(", ", "; steps: ", ""));
+        return processes().map(SimulatedProcess::summary).collect(Collectors.joining("; "))
+                + "; steps: "
+                + steps;
     }
 
     /// How `process` places replicas, by its reports.

@@ -294,7 +294,7 @@ final class SimulatedLeader {
         IntStream.range(0, followers.length)
                 .filter(this::keepsUp)
                 .boxed()
-                .max(Comparator.comparing(peer -> followers[peer].confirmedNanos))
+                .max(Comparator.comparingLong(peer -> followers[peer].confirmedNanos))
                 .ifPresent(peer -> transfer(peer, _ -> {}));
     }
 

@@ -34,7 +34,7 @@ final class SimulatedSteps {
     }
 
     void begin(Step step) {
-        if (!inFlight.add(List.of(step.lane().ordinal(), step.id()))) {
+        if (!inFlight.add(List.of(step.lane(), step.id()))) {
             throw new Violation(step.id(), process.name + " has two steps in " + step.lane());
         }
         cluster.began(process, step);
@@ -93,7 +93,7 @@ final class SimulatedSteps {
         private void end(Step.Result result) {
             if (!hasEnded) {
                 hasEnded = true;
-                inFlight.remove(List.of(step.lane().ordinal(), id));
+                inFlight.remove(List.of(step.lane(), id));
                 if (result instanceof Step.Failed(String reason)) {
                     tell(() -> "has failed %s: %s".formatted(Story.of(step.work()), reason));
                 }

@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 
 /// Runs a range of seeds on all CPUs, or tells the story of one seed. The page
 /// `docs/development/simulator.md` has the commands.
@@ -16,6 +17,8 @@ public final class Simulator {
 
     private Simulator() {}
 
+    /// Exits with 1 if a seed of the range fails.
+    ///
     /// @param arguments `FIRST-LAST`, or `SEED` and perhaps the number of a partition, from 1
     public static void main(String[] arguments) throws InterruptedException {
         String asked = String.join(" ", arguments);
@@ -47,7 +50,7 @@ public final class Simulator {
     static Optional<String> firstFailure(long first, long end, int threads, PrintStream progress)
             throws InterruptedException {
         AtomicLong next = new AtomicLong(first);
-        AtomicReference<Optional<String>> failure = new AtomicReference<>(Optional.empty());
+        Queue<String> failures = new ConcurrentLinkedQueue<>();
         Runnable work =
                 () -> {
                     for (long seed = next.getAndIncrement();
@@ -59,7 +62,7 @@ public final class Simulator {
                         Optional<String> found = Simulation.run(Scenario.of(seed)).failure();
                         if (found.isPresent()) {
                             next.set(end);
-                            failure.set(found);
+                            failures.add(found.get());
                         }
                     }
                 };
@@ -69,14 +72,13 @@ public final class Simulator {
                     Thread.ofPlatform()
                             .name("simulator")
                             .daemon()
-                            .uncaughtExceptionHandler(
-                                    (_, error) -> failure.set(Optional.of(error.toString())))
+                            .uncaughtExceptionHandler((_, error) -> failures.add(error.toString()))
                             .start(work));
         }
         for (Thread thread : running) {
             thread.join();
         }
-        return failure.get();
+        return Optional.ofNullable(failures.peek());
     }
 
     /// For a [PlantedFault], which calls it through another class loader: the first failure within
