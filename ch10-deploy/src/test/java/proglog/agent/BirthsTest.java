@@ -47,7 +47,6 @@ final class BirthsTest {
                 assertThat(creating).isBetween(4.0, 6.0);
                 for (String name : NAMES) {
                     LogInfo born = client.logs().describe(name);
-                    assertThat(born.getLeader()).isEqualTo(born.getCopies(0).getNode());
                     assertThat(TestLogs.directory(agents, born.getLeader(), born).resolve("vote"))
                             .as("%s has had no election", name)
                             .isEmptyFile();

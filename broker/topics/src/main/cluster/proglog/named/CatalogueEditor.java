@@ -41,6 +41,7 @@ record CatalogueEditor(
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration CALL = Duration.ofSeconds(2);
+    private static final Duration LINGER = Duration.ofMillis(100);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     CatalogueEditor(Catalogue catalogue, Consensus<?> cluster, PeerNetwork network) {
@@ -200,10 +201,12 @@ record CatalogueEditor(
     /// The leader makes the change. All founders of a partition claim at the same time, and of
     /// their own changes only one would take effect in each round.
     ///
+    /// @param areMany whether more claims are about to follow, for which it waits a moment
     /// @param sync runs once before the claims that are sent together, and is the same for all
-    void claim(Claim own, Runnable sync) {
+    void claim(Claim own, boolean areMany, Runnable sync) {
         claims.commit(
                 List.of(own),
+                areMany ? LINGER : Duration.ZERO,
                 all -> {
                     sync.run();
                     Leadership now = cluster.leadership();

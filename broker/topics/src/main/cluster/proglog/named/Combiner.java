@@ -1,5 +1,7 @@
 package proglog.named;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -22,6 +24,11 @@ final class Combiner<T> {
     ///
     /// @param commit takes a limited time, and may get the items of other threads, too
     void commit(List<T> items, Consumer<List<T>> commit) {
+        commit(items, Duration.ZERO, commit);
+    }
+
+    /// The same, but a commit that this thread makes first waits `linger` for more items.
+    void commit(List<T> items, Duration linger, Consumer<List<T>> commit) {
         Request<T> own = new Request<>(items, new CompletableFuture<>());
         waiting.add(own);
 
@@ -29,6 +36,9 @@ final class Combiner<T> {
         committing.lock();
         try {
             if (!own.done().isDone()) {
+                if (linger.isPositive()) {
+                    Uninterruptibles.sleepUninterruptibly(linger);
+                }
                 waiting.drainTo(all);
                 commit.accept(all.stream().flatMap(one -> one.items().stream()).toList());
                 all.forEach(one -> one.done().complete(null));

@@ -25,7 +25,6 @@ import proglog.OffsetRange;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
-import proglog.consensus.Engine;
 import proglog.consensus.Leadership;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
@@ -113,7 +112,7 @@ final class Replica implements AutoCloseable {
             ReplicatedLog log =
                     parts.add(
                             ReplicatedLog.join(
-                                    replicated.around(engine(node, state, config, group)),
+                                    replicated.around(node.engine(state, config, group)),
                                     group,
                                     ReplicatedLogConfig.of(config.self(), config.directory())
                                             .withTelemetry(node.telemetry())),
@@ -163,17 +162,6 @@ final class Replica implements AutoCloseable {
             parts.close();
             throw failure;
         }
-    }
-
-    // The catalogue has the group and the first address of each founder of a born partition.
-    private static Engine engine(
-            ReplicaContext node, LogState state, ConsensusConfig config, PeerNetwork group) {
-        return state.getFoundersList().stream()
-                .filter(founder ->
-                        Assignments.isBorn(state) && founder.getName().equals(node.name()))
-                .findAny()
-                .map(founder -> node.engines().founder(config, group, founder.getRaftAddr()))
-                .orElseGet(() -> node.engines().engine(config, group));
     }
 
     private void serve(Values values, PositionsService positions, PeerNetwork group) {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
+import proglog.consensus.Engine;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.jraft.JRaftGroups;
 import proglog.logs.v1.NodeNote;
@@ -175,6 +176,17 @@ record ReplicaContext(
                 replica.getPhase() == CopyState.Phase.PHASE_FOUNDER
                         && founders.contains(config.self());
         return config(partition).withFounders(founds ? founders : List.of());
+    }
+
+    /// The engine of this node's replica of `partition`. The catalogue has the group and the first
+    /// address of each founder of a born partition, so such an engine stores neither.
+    Engine engine(LogState partition, ConsensusConfig replica, PeerNetwork group) {
+        return partition.getFoundersList().stream()
+                .filter(founder ->
+                        Assignments.isBorn(partition) && founder.getName().equals(name()))
+                .findAny()
+                .map(founder -> engines.founder(replica, group, founder.getRaftAddr()))
+                .orElseGet(() -> engines.engine(replica, group));
     }
 
     /// The replica's configuration without founders.

@@ -126,7 +126,11 @@ final class Steps {
             }
             case Step.Seed(var partition) -> files.seed(partition);
             case Step.StoreClaim(var claim) ->
-                    node.editor().claim(claim, () -> ReplicaFiles.syncRoot(node.data()));
+                    node.editor()
+                            .claim(
+                                    claim,
+                                    node.link().ofNode().isOpening(),
+                                    () -> ReplicaFiles.syncRoot(node.data()));
             case Step.Close _ -> open.close(step.id());
             case Step.Stand(long term) -> stand(raft(replica), term);
             case Step.LeadFirstTerm _ -> elect(raft(replica), 1, JRaftGroups::leadFirstTerm);

@@ -77,6 +77,7 @@ final class BirthOnDiskTest {
                     .editor()
                     .claim(
                             PartitionEdit.claim(partition, assigned(), files.newTicket(partition)),
+                            false,
                             () -> ReplicaFiles.syncRoot(disk.data()));
             disk.capture();
             disk.revert();
