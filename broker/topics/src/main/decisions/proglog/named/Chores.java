@@ -17,7 +17,8 @@ import proglog.named.v1.NodeReport;
 /// each node. Not thread-safe.
 final class Chores {
 
-    private static final long REASSIGN = Chore.values().length; // the number of that chore
+    private static final List<Chore> NUMBERED = List.of(Chore.values());
+    private static final long REASSIGN = NUMBERED.size(); // the number of that chore
     private static final Duration RETRY = Duration.ofMillis(100);
     private static final Duration WHILE_STUCK = Duration.ofSeconds(2);
 
@@ -59,7 +60,7 @@ final class Chores {
     }
 
     private void offer(Chore chore, boolean isDue) {
-        long number = chore.ordinal();
+        long number = NUMBERED.indexOf(chore);
         if (isDue && !pauses.containsKey(number)) {
             lanes.offer(Lane.CHORES, number, chore, Urgency.NONE);
         }

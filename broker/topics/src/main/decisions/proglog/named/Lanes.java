@@ -1,15 +1,14 @@
 package proglog.named;
 
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import proglog.named.Step.Lane;
 import proglog.named.Step.Work;
 
@@ -35,7 +34,7 @@ final class Lanes {
         final SequencedMap<Long, Long> running = new LinkedHashMap<>(); // by id, since when
     }
 
-    private final List<Line> lines = Stream.of(Lane.values()).map(_ -> new Line()).toList();
+    private final Map<Lane, Line> lines = new EnumMap<>(Lane.class);
     private final int narrowest;
     private int filesWidth;
     private int electionsWidth = Lane.ELECTIONS.width; // for partitions that are not in use
@@ -49,7 +48,7 @@ final class Lanes {
     }
 
     private Line line(Lane lane) {
-        return lines.get(lane.ordinal());
+        return lines.computeIfAbsent(lane, _ -> new Line());
     }
 
     /// Lets `work` wait in place of what waits for `id`, unless a step runs for it.

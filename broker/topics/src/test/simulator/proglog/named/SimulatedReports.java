@@ -64,7 +64,7 @@ final class SimulatedReports {
     private final Other[] others;
     private final Map<Long, Standing> standings = new HashMap<>();
     private final Set<Long> awake = new HashSet<>();
-    private final Map<String, CopyReport> copies = new HashMap<>();
+    private final Map<String, CopyReport> replicas = new HashMap<>();
     private final List<String> changes = new ArrayList<>();
     private Response own;
     private int members; // as of the last poll
@@ -107,7 +107,7 @@ final class SimulatedReports {
         Standing was = now.isPresent() ? standings.put(id, now.get()) : standings.remove(id);
         var _ = now.filter(Standing::isAwake).isPresent() ? awake.add(id) : awake.remove(id);
         if (was != null && !now.map(Standing::group).equals(Optional.of(was.group()))) {
-            copies.remove(was.group());
+            replicas.remove(was.group());
             changes.add(was.group());
         }
         now.ifPresent(standing -> refresh(id, standing));
@@ -125,7 +125,7 @@ final class SimulatedReports {
         } else if (report.getIsOpen()) {
             report = CopyReport.getDefaultInstance();
         }
-        if (!report.equals(copies.put(standing.group(), report))) {
+        if (!report.equals(replicas.put(standing.group(), report))) {
             changes.add(standing.group());
         }
     }
@@ -163,7 +163,7 @@ final class SimulatedReports {
                             .setPlacement(placement)
                             .setIsOpening(isOpening)
                             .setIsStopping(isStopping)
-                            .putAllCopies(copies)
+                            .putAllCopies(replicas)
                             .build();
             own = new Response(report, changes, changes.size());
         }
