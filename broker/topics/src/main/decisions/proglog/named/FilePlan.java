@@ -103,8 +103,8 @@ record FilePlan(
 
     // Under an id that was shared, only the files with the partition's ticket stay, and none is
     // deleted. An earlier version has set the files of one partition aside when it opened the
-    // other,
-    // so they return from there. A restore has chosen the files of a seed, and dropped the tickets.
+    // other, so they return from there. A restore has chosen the files of a seed, and dropped the
+    // tickets.
     private Optional<FileChange> separation() {
         if (!wasShared || own.filter(one -> one.getPhase() == Phase.PHASE_SEED).isPresent()) {
             return Optional.empty();

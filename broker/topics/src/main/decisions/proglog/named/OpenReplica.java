@@ -201,7 +201,8 @@ final class OpenReplica {
                 leads && (view.isDiskFull || handingOver.contains(id))
                         ? transfer(replicas.successors(view.self))
                         : Optional.empty();
-        if (work.isEmpty()) {
+        // Raft names no leader as soon as a transfer begins, and the stop waits for its end.
+        if (work.isEmpty() && !node.lanes().runs(Lane.ELECTIONS, id)) {
             handingOver.remove(id);
         }
         isSettled &= work.isEmpty();
@@ -237,8 +238,7 @@ final class OpenReplica {
     }
 
     // On an overloaded node every barrier is late, and so is every look. A replica that has passed
-    // one
-    // barrier, however late, and has all that its leader reports, needs neither to be in sync.
+    // one barrier, however late, and has all that its leader reports, needs neither to be in sync.
     private Optional<Work> catchUp(RaftView raft, Optional<PartitionLeader> reported) {
         sync = sync.woken(view.asked);
         boolean isInSync = sync.isInSync(view.now, view.asked);

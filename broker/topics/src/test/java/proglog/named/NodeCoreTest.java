@@ -451,6 +451,22 @@ final class NodeCoreTest {
     }
 
     @Test
+    void aNodeThatStopsWaitsForATransferThatHasBegun() {
+        rest(1, "a");
+        feed(new NodeEvent.Stopping());
+        pass(0);
+
+        leader = Optional.empty();
+        raft.setLeads(false);
+        feed(new NodeEvent.RaftChanged(1));
+        pass(200);
+        assertThat(core.standing().hasHandedOver()).isFalse();
+
+        end(Step.Transfer.class, new Step.Done());
+        assertThat(core.standing().hasHandedOver()).isTrue();
+    }
+
+    @Test
     void aLeaderWithAFullDiskKeepsTryingToTransferItsLeadership() {
         rest(1, "a");
         feed(new NodeEvent.DiskChanged(true));
