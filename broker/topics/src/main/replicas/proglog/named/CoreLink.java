@@ -58,6 +58,12 @@ final class CoreLink {
         taken.forEach(event -> event.get().ifPresent(handler));
     }
 
+    /// The replica is reported as it is from now on, although the core looks at it only later.
+    void woke(long id) {
+        awake.add(id);
+        postOnce(new NodeEvent.RaftChanged(id));
+    }
+
     /// Returns the former standing.
     Optional<Standing> publish(long id, Optional<Standing> now) {
         Agenda.put(awake, id, now.filter(Standing::isAwake).isPresent());

@@ -57,7 +57,11 @@ record FileSteps(ReplicaContext node, ReplicaFiles files) {
                 files.deleteAside();
             }
         }
-        return new Step.Found(files.view(node.data()));
+        return new Step.Found(view());
+    }
+
+    private FileView view() throws IOException {
+        return files.view(node.data(), node.catalogue().sharedIds().wasEverShared(files.id()));
     }
 
     private static void logShared(Path kept) {
@@ -106,6 +110,12 @@ record FileSteps(ReplicaContext node, ReplicaFiles files) {
 
     /// Adds the replica to `open`, unless its files are corrupt.
     Step.Result open(Step.Open step, OpenReplicas open) throws IOException {
+        // The step may have waited long since the files were inspected. Without its files the
+        // replica would join its group empty and unfenced.
+        if (!files.ticket().equals(Optional.of(step.replica().getTicket()))
+                || !(files.hasLog() || files.isUnopened())) {
+            throw new IOException("its files have changed since they were inspected");
+        }
         Replica replica;
         try {
             if (step.needsVote()) {
@@ -114,12 +124,12 @@ record FileSteps(ReplicaContext node, ReplicaFiles files) {
             replica = Replica.open(node, step.partition(), step.replica());
         } catch (CorruptLogException damage) {
             ClusterFormat.requireKnown(damage);
-            return new Step.Corrupt(files.view(node.data()), String.valueOf(damage.getMessage()));
+            return new Step.Corrupt(view(), String.valueOf(damage.getMessage()));
         } catch (IOException failure) {
             if (!files.lacksSnapshot()) {
                 throw failure;
             }
-            return new Step.Corrupt(files.view(node.data()), "its snapshot is missing");
+            return new Step.Corrupt(view(), "its snapshot is missing");
         }
         try {
             files.markOpened();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
@@ -38,14 +39,16 @@ final class Reassignments {
     /// Takes a [Step.Reassign]. The detailed reports have the sizes, and show a node that has begun
     /// to stop.
     void replace(Set<String> lost) {
+        // A node may return while this step waits.
+        Predicate<String> isLost = name -> lost.contains(name) && reports.node(name).isEmpty();
         CatalogueState before = node.catalogue().state();
-        Replacement due = Replacement.of(node.placement(before), lost::contains);
+        Replacement due = Replacement.of(node.placement(before), isLost);
         if (due.after().equals(before) && due.stuck().equals(stuck)) {
             return;
         }
         Descriptions detailed = new Descriptions(reports.askAll());
         Function<CatalogueState, Replacement> plan =
-                all -> Replacement.of(node.placement(all).by(detailed), lost::contains);
+                all -> Replacement.of(node.placement(all).by(detailed), isLost);
         CatalogueState after =
                 node.editor()
                         .editTopic("replicas", all -> plan.apply(all).after(), Deadline.never());

@@ -74,7 +74,7 @@ final class Reconciler {
         // The check may read all partitions, but a new broker waits for its id.
         if (registryCheck.hasPassed() || !registration.hasId()) {
             registryCheck = Deadline.after(Agenda.PERIOD);
-            mustRegister = registration.isDue();
+            mustRegister = !node.isIdle() && registration.isDue(); // idle, it knows no members
         }
         feed(new NodeEvent.Tick(node.reports().nodes(), leads, node.isIdle(), mustRegister));
         List<String> advice = isCurrent() ? node.catalogue().sharedIds().advice() : List.of();

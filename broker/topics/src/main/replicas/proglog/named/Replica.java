@@ -92,7 +92,7 @@ final class Replica implements AutoCloseable {
         this.groups = new GroupStore(log.consensus(), state.groups());
         this.parts = parts;
         this.quiescence = Quiescence.of(raft);
-        quiescence.onWake(() -> node.link().postOnce(new NodeEvent.RaftChanged(id())));
+        quiescence.onWake(() -> node.link().woke(id()));
     }
 
     static Replica open(ReplicaContext node, LogState state, CopyState assigned)

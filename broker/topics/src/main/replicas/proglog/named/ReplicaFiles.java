@@ -100,9 +100,8 @@ record ReplicaFiles(Path directory) {
     }
 
     /// What the core has to know about these files, on the node with the directory `data`.
-    FileView view(Path data) throws IOException {
+    FileView view(Path data, boolean needsAside) throws IOException {
         boolean hasLog = hasLog();
-        ReplicaFiles aside = new ReplicaFiles(aside());
         return new FileView(
                 ticket().orElse(0L),
                 hasLog,
@@ -112,14 +111,30 @@ record ReplicaFiles(Path directory) {
                 hasConflictNote(),
                 hasDamageNote(),
                 hasDefaultLogConflict(data),
-                aside.hasLog() ? Optional.of(aside.view(data)) : Optional.empty());
+                viewAside(data, needsAside));
+    }
+
+    // Files that were set aside may be on a bad disk, and only a shared id needs them.
+    private Optional<FileView> viewAside(Path data, boolean isNeeded) throws IOException {
+        ReplicaFiles aside = new ReplicaFiles(aside());
+        try {
+            return aside.hasLog() ? Optional.of(aside.view(data, false)) : Optional.empty();
+        } catch (IOException | UncheckedIOException failure) {
+            if (isNeeded) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    long id() {
+        return HexFormat.fromHexDigitsToLong(directory.getFileName().toString(), 0, 16);
     }
 
     // Only a founder of a born partition has a log without an owner, and only in generation 0.
     private String group() {
         if (!DirectoryOwner.isWritten(directory)) {
-            long id = HexFormat.fromHexDigitsToLong(directory.getFileName().toString(), 0, 16);
-            return Assignments.group(LogState.newBuilder().setId(id).build());
+            return Assignments.group(LogState.newBuilder().setId(id()).build());
         }
         try {
             return DirectoryOwner.read(directory).clusterId();

@@ -237,12 +237,20 @@ final class Steps {
                 node.editor().edit(partition, change::after);
                 logger.info("{} is now a voter of partition '{}'", place.name(), name);
             }
+            // A node may have died while the step waited, and left too few replicas in sync.
+            case VoterStep.Remove _ when !isStillDue(raft, partition, change) -> {}
             case VoterStep.Remove(var leaving) -> {
                 await(raft.removeVoter(leaving));
                 node.editor().edit(partition, change::after);
                 logger.info("{} no longer has a replica of partition '{}'", leaving, name);
             }
         }
+    }
+
+    private boolean isStillDue(Consensus<?> raft, LogState partition, VoterStep change) {
+        NodeStatuses reports = node.reports();
+        return VoterStep.next(reports.replicas(partition), raft.nodes(), reports::node)
+                .equals(Optional.of(change));
     }
 
     private static void await(CompletableFuture<Void> change) {

@@ -239,6 +239,21 @@ final class ReconcilerTest {
     }
 
     @Test
+    void opensNoReplicaWhoseFilesAreLostAfterTheirInspection() throws IOException {
+        LogState partition = node.create(1, "a");
+        var _ = open(partition);
+        running.close();
+        LogState claimed = node.context.catalogue().current(partition).orElseThrow();
+        ReplicaFiles lost = ReplicaFiles.of(directory, 1);
+        lost.delete();
+        Step.Open step = new Step.Open(claimed, claimed.getCopies(0), false);
+
+        assertThatThrownBy(() -> new FileSteps(node.context, lost).open(step, new OpenReplicas()))
+                .hasMessage("its files have changed since they were inspected");
+        assertThat(files(1)).doesNotExist();
+    }
+
+    @Test
     void tellsOtherNodesThatItStops() {
         assertThat(report().getIsStopping()).isFalse();
         reconciler.handOver(false);

@@ -1,6 +1,7 @@
 package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +72,20 @@ final class ReplicaFilesTest {
         var _ = files.newTicket(partition("a"));
         create("vote");
 
-        assertThat(files.view(data).group()).isEqualTo("log-7-0");
+        assertThat(files.view(data, false).group()).isEqualTo("log-7-0");
+    }
+
+    @Test
+    void unreadableFilesThatWereSetAsideStopOnlyASharedId() throws IOException {
+        long ticket = files.newTicket(partition("a"));
+        Files.createDirectories(files.aside().resolve("ticket"));
+        Files.writeString(
+                Files.createDirectories(files.aside().resolve("log")).resolve("1.store"),
+                "x".repeat(100));
+        Files.writeString(files.aside().resolve("vote"), "x");
+
+        assertThat(files.view(data, false).ticket()).isEqualTo(ticket);
+        assertThatThrownBy(() -> files.view(data, true)).isInstanceOf(IOException.class);
     }
 
     @Test
