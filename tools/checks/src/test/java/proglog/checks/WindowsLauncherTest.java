@@ -220,7 +220,7 @@ final class WindowsLauncherTest {
         // Each JVM warns of a call that Wine lacks, and must do so on standard error.
         String typed =
                 "wine cmd /c typed.cmd 2>errors; code=$?; iconv -f latin1 -t utf-8 errors | grep -v"
-                    + " 'group affinity'; exit $code";
+                        + " 'group affinity'; exit $code";
         return Outcome.of(where, environment(), List.of("sh", "-c", typed));
     }
 
