@@ -95,7 +95,7 @@ public record StoppedLogs(ConsensusConfig node) {
         for (long id : ids) {
             List<ConsensusConfig> replicas =
                     nodes.stream()
-                            .filter(node -> ReplicaFiles.of(node.directory(), id).hasLog())
+                            .filter(node -> ReplicaFiles.of(node.directory(), id).hasAnyLog())
                             .map(node -> ReplicaContext.config(node, id))
                             .toList();
             moves.add(() -> {

@@ -27,7 +27,7 @@ import proglog.storage.DurableFiles;
 ///   logs/<id>/           the files of a node of chapter 8
 ///   logs/<id>/ticket     the random number that the catalogue must have, too
 ///   logs/<id>/ticket-<n> the same in a partition that was born with a leader: a name needs no sync
-///   logs/<id>/unopened   of an earlier version, until the first opening: then no `log/` is missing
+///   logs/<id>/unopened   beside `ticket`, until the first opening: then no `log/` is missing
 ///   logs/<id>/separated  under an id that was shared: these files are the remaining partition's
 ///   logs/<id>.damaged/   the files that were set aside last
 ///   logs/<id>.conflict-1/ and so on: files with committed entries that the cluster has lost
@@ -143,8 +143,8 @@ record ReplicaFiles(Path directory) {
         }
     }
 
-    /// Writes a new ticket for a replica of `partition`, and blank files unless it has a log. All
-    /// is durable after [#syncRoot]. If the ticket's 63 random bits repeated the former ticket, a
+    /// Writes a new ticket for a replica of `partition`, and blank files if that is born. All is
+    /// durable after [#syncRoot]. If the ticket's 63 random bits repeated the former ticket, a
     /// replica that has lost its files would not be fenced, and could vote twice.
     long newTicket(LogState partition) throws IOException {
         long ticket = RANDOM.nextLong(1, Long.MAX_VALUE);
@@ -153,15 +153,16 @@ record ReplicaFiles(Path directory) {
         }
         Files.createDirectories(directory);
         deleteTicket();
-        if (Assignments.isBorn(partition)) {
-            Files.createFile(directory.resolve(TICKET + "-" + ticket));
-        } else {
+        if (!Assignments.isBorn(partition)) { // format 7 would take blank files for a log
+            DurableFiles.replace(directory.resolve(UNOPENED), "");
             DurableFiles.replace(directory.resolve(TICKET), ticket + System.lineSeparator());
+            return ticket;
         }
+        Files.createFile(directory.resolve(TICKET + "-" + ticket));
         if (Files.exists(directory.resolve("log"))) {
             complete(partition);
         } else {
-            new BlankFiles(directory).create(Assignments.isBorn(partition));
+            new BlankFiles(directory).create();
         }
         return ticket;
     }
@@ -169,8 +170,8 @@ record ReplicaFiles(Path directory) {
     /// Finishes a [#newTicket] that may have been interrupted. Only for a ticket that the catalogue
     /// lacks: beside a stored one, a missing log is lost and must not be made again.
     void complete(LogState partition) throws IOException {
-        if (!hasLog()) {
-            new BlankFiles(directory).create(Assignments.isBorn(partition));
+        if (Assignments.isBorn(partition) && !hasLog()) {
+            new BlankFiles(directory).create();
         }
         DurableFiles.syncDirectory(directory);
     }
@@ -178,11 +179,9 @@ record ReplicaFiles(Path directory) {
     /// Whether the replica has stored neither an entry nor a vote since it got its ticket.
     boolean isUnopened() {
         // A born replica has its vote from the start, and would begin in term 0 without it.
-        boolean lacksVote =
-                Files.notExists(directory.resolve(TICKET))
-                        && Files.notExists(directory.resolve("vote"));
         return Files.exists(directory.resolve(UNOPENED))
-                || (!lacksVote && new BlankFiles(directory).areComplete());
+                || (Files.exists(directory.resolve("vote"))
+                        && new BlankFiles(directory).areComplete());
     }
 
     void markOpened() throws IOException {
@@ -204,7 +203,12 @@ record ReplicaFiles(Path directory) {
 
     /// Whether it has a log, other than the blank one of [#newTicket].
     boolean hasLog() {
-        return !names("log").isEmpty() && !new BlankFiles(directory).areAll();
+        return hasAnyLog() && !new BlankFiles(directory).areAll();
+    }
+
+    /// Whether it has a log, even a blank one.
+    boolean hasAnyLog() {
+        return !names("log").isEmpty();
     }
 
     private List<String> names(String subdirectory) {
@@ -279,9 +283,9 @@ record ReplicaFiles(Path directory) {
         }
     }
 
-    /// Leaves no directory. One with a log is kept as [#aside].
+    /// Leaves no directory. One with a log, or a snapshot of a lost one, is kept as [#aside].
     void setAside() throws IOException {
-        if (hasLog()) {
+        if (hasLog() || !names("snapshots").isEmpty()) {
             delete(aside());
             DurableFiles.rename(directory, aside());
         }

@@ -89,8 +89,21 @@ final class ReplicaFilesTest {
     }
 
     @Test
-    void heedsTheMarkerOfAnEarlierVersionUntilItIsOpened() throws IOException {
-        create("unopened");
+    void keepsTheSnapshotOfABornReplicaWhoseStoreIsLost() throws IOException {
+        var _ = files.newTicket(partition("a"));
+        create("snapshots/snapshot_9/00000000000000000001.store");
+        Files.delete(files.directory().resolve("log/00000000000000000001.store"));
+
+        files.setAside();
+
+        assertThat(files.aside().resolve("snapshots/snapshot_9")).isNotEmptyDirectory();
+    }
+
+    @Test
+    void hasTheFilesOfFormat7UnlessItsPartitionIsBorn() throws IOException {
+        var _ = files.newTicket(partition(""));
+        files.complete(partition(""));
+        assertThat(files.directory().toFile().list()).containsOnly("ticket", "unopened");
         assertThat(files.isUnopened()).isTrue();
 
         files.markOpened();

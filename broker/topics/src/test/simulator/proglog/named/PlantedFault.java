@@ -1,6 +1,7 @@
 package proglog.named;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -61,7 +62,16 @@ enum PlantedFault {
     A_RECOVERED_NODE_GETS_NO_LEADERSHIP_BACK(
             "NodeCore", "touch(agenda.standIns);", "", "in place of the preferred leader");
 
-    private static final Path SOURCES = Path.of("src/main/decisions/proglog/named");
+    // From the tests' classes, because a JVM that several modules share has another directory.
+    private static final Path SOURCES =
+            Path.of(
+                            URI.create(
+                                    PlantedFault.class
+                                            .getProtectionDomain()
+                                            .getCodeSource()
+                                            .getLocation()
+                                            .toString()))
+                    .resolve("../../src/main/decisions/proglog/named");
 
     private final String file;
     private final String right;

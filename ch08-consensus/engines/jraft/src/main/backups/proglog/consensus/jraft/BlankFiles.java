@@ -1,13 +1,15 @@
 package proglog.consensus.jraft;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Set;
 import proglog.consensus.engine.DirectoryOwner;
 
-/// The files of a member of [JRaftGroups] that has stored neither an entry nor a vote. Immutable,
-/// but for the files.
+/// The files of a member of a group that is born with a leader, until it has stored an entry or a
+/// vote. Immutable, but for the files.
 ///
 /// @param directory the member's directory, which must exist
 public record BlankFiles(Path directory) {
@@ -19,16 +21,10 @@ public record BlankFiles(Path directory) {
 
     /// Creates those that are missing, durably, so that the member's first start syncs nothing. If
     /// there was no log, the other names in the directory are synced, too, but not its own name.
-    ///
-    /// @param isBorn whether the group is born with a leader: see [JRaftGroups#leadFirstTerm]. That
-    ///   must be the same for all members. They begin in term 1, in which they do not vote
-    public void create(boolean isBorn) throws IOException {
+    /// The member begins in term 1, in which it does not vote: see [JRaftGroups#leadFirstTerm].
+    public void create() throws IOException {
         Files.createDirectories(SnapshotDirectory.of(directory).path());
-        if (isBorn) {
-            StableStore.createBorn(directory, () -> LogFiles.create(directory));
-        } else {
-            LogFiles.create(directory);
-        }
+        StableStore.createBorn(directory, () -> LogFiles.create(directory));
     }
 
     /// Whether the member's log and vote have nothing that [#create] does not make.
@@ -37,7 +33,7 @@ public record BlankFiles(Path directory) {
         return names != null
                 && storeBytes() <= HEADER_BYTES
                 && OF_LOG.containsAll(Set.of(names))
-                && !StableStore.hasVoted(directory)
+                && bytes(StableStore.file(directory)) == 0
                 && !DirectoryOwner.isWritten(directory);
     }
 
@@ -47,6 +43,17 @@ public record BlankFiles(Path directory) {
     }
 
     private long storeBytes() {
-        return LogFiles.current(directory).resolve(STORE).toFile().length();
+        return bytes(LogFiles.current(directory).resolve(STORE));
+    }
+
+    // Blank files may be deleted, so a file that cannot be examined must not pass for empty.
+    private static long bytes(Path file) {
+        try {
+            return Files.size(file);
+        } catch (NoSuchFileException _) {
+            return 0;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 }

@@ -33,6 +33,7 @@ import proglog.consensus.PeerNetwork;
 import proglog.consensus.engine.DirectoryOwner;
 import proglog.consensus.engine.PendingRequests;
 import proglog.consensus.engine.Watchdog;
+import proglog.storage.DurableFiles;
 
 /// A JRaft node with its log, its votes and its connections, which it opens and closes in order.
 /// Thread-safe.
@@ -124,6 +125,9 @@ final class JRaftNode implements AutoCloseable {
         PeerId self = JRaftOptions.peer(config.self());
         if (foundedAt.isEmpty() || DirectoryOwner.isWritten(config.directory())) {
             new DirectoryOwner(network.clusterId(), config.self().name()).claim(config.directory());
+        }
+        if (!resources.isShared()) { // a killed `recover` may have renamed the owner's file
+            DurableFiles.syncDirectory(config.directory());
         }
         RaftLog log = LogOpener.open(config, resources.isShared(), measure);
         try {

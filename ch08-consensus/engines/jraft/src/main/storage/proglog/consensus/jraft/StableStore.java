@@ -35,9 +35,9 @@ import proglog.storage.PortableFiles;
 ///   vote.room ─▶ vote.tmp ─▶ vote ─▶ vote.old ─▶ vote.room
 /// ```
 ///
-/// **The room has its name only while the vote and all names of the directory are synced**, so
-/// opening the store usually syncs nothing. Until the first vote, `vote.old` is the second block.
-/// Beside it an empty `vote` stands for [Vote#BORN]; without it an empty `vote` is corrupt.
+/// **The room has its name only while the vote and the names of its files are synced**, so opening
+/// the store usually syncs nothing. Until the first vote, `vote.old` is the second block. Beside it
+/// an empty `vote` stands for [Vote#BORN]; without it an empty `vote` is corrupt.
 final class StableStore implements RaftMetaStorage {
 
     private static final Logger logger = LoggerFactory.getLogger(StableStore.class);
@@ -74,11 +74,6 @@ final class StableStore implements RaftMetaStorage {
         }
     }
 
-    /// Whether the node in `directory` has ever stored a vote.
-    static boolean hasVoted(Path directory) {
-        return file(directory).toFile().length() > 0;
-    }
-
     /// Opens the store in `directory`. A node that never voted has no file.
     ///
     /// Fails with [proglog.CorruptLogException] if the file is corrupt: without it, the node could
@@ -92,9 +87,10 @@ final class StableStore implements RaftMetaStorage {
                 Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
         // After a power cut during the first vote, some file systems show zeros.
         boolean isBorn =
-                found.filter(bytes -> Arrays.equals(bytes, new byte[bytes.length])).isPresent()
+                found.filter(StableStore::areZeros).isPresent()
                         && Files.exists(previous(file))
-                        && !Files.isSameFile(file, previous(file));
+                        && !Files.isSameFile(file, previous(file))
+                        && areZeros(Files.readAllBytes(previous(file)));
         Vote vote =
                 isBorn
                         ? Vote.BORN
@@ -111,7 +107,11 @@ final class StableStore implements RaftMetaStorage {
         return store;
     }
 
-    private static Path file(Path directory) {
+    private static boolean areZeros(byte[] bytes) {
+        return Arrays.equals(bytes, new byte[bytes.length]);
+    }
+
+    static Path file(Path directory) {
         return directory.resolve("vote");
     }
 
@@ -230,7 +230,10 @@ final class StableStore implements RaftMetaStorage {
         }
         byte[] bytes = next.encode();
         if (overwrite(bytes)) {
-            Files.deleteIfExists(previous(file));
+            // If that name returned beside a torn vote, the node might pass for one that is born.
+            if (Files.deleteIfExists(previous(file))) {
+                DurableFiles.syncDirectory(file.resolveSibling(""));
+            }
             keepRoom(aside);
             return;
         }

@@ -42,7 +42,7 @@ final class FirstTermTest {
     private static Engine engine(ConsensusConfig config, PeerNetwork network) {
         try {
             if (Files.notExists(config.directory())) {
-                new BlankFiles(Files.createDirectory(config.directory())).create(true);
+                new BlankFiles(Files.createDirectory(config.directory())).create();
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

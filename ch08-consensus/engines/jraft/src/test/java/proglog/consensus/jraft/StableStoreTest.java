@@ -204,4 +204,16 @@ final class StableStoreTest {
             assertThat(store.calls().standsStill()).isFalse();
         }
     }
+
+    @Test
+    void takesZerosBesideAnEarlierVoteForCorruption() throws IOException {
+        StableStore.open(directory).setTermAndVotedFor(2, A);
+        Path vote = directory.resolve("vote");
+        Files.copy(vote, directory.resolve("vote.old"));
+
+        Files.write(vote, new byte[(int) Files.size(vote)]);
+
+        assertThatThrownBy(() -> StableStore.open(directory))
+                .isInstanceOf(CorruptLogException.class);
+    }
 }
