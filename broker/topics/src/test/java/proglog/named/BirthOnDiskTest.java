@@ -26,6 +26,7 @@ import proglog.named.v1.LogState;
 
 /// The birth of a real replica, whose disk loses power or files. The catalogue loses nothing.
 @Tag("seconds")
+@SuppressWarnings("NullAway.Init") // each test calls `create` first
 final class BirthOnDiskTest {
 
     @AutoClose private static PeerNetwork network;
