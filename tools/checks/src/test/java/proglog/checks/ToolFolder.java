@@ -11,13 +11,6 @@ import java.util.Arrays;
 /// called. Immutable.
 record ToolFolder(Path folder) {
 
-    private static final String JAVA =
-            """
-            #!/bin/sh
-            case $* in *proglog.launcher.* | */Boot.java*) exec '%s/bin/java' "$@" ;; esac
-            %s
-            """;
-
     /// A folder for `PATH` with these programs of the system and nothing else.
     String path(String... tools) throws IOException {
         Path programs = Files.createDirectories(folder.resolve("tools"));
@@ -51,7 +44,14 @@ record ToolFolder(Path folder) {
 
     /// Makes the `java` of `jdk` run `commands` in place of any program but the launcher.
     static void java(Path jdk, String commands) throws IOException {
-        program(jdk.resolve("bin/java"), JAVA.formatted(System.getProperty("java.home"), commands));
+        program(
+                jdk.resolve("bin/java"),
+                """
+                #!/bin/sh
+                case $* in *proglog.launcher.* | */Boot.java*) exec '%s/bin/java' "$@" ;; esac
+                %s
+                """
+                        .formatted(System.getProperty("java.home"), commands));
     }
 
     /// The launcher's classes, as Maven has compiled them.
