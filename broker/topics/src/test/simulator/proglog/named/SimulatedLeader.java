@@ -166,6 +166,11 @@ final class SimulatedLeader {
         }
         raft.commit(entry);
         replicate(false);
+        // Like JRaft. It was elected during the change that removes it.
+        if ((raft.last().members() & raft.self()) == 0 && entry.index >= configurationIndex) {
+            raft.tell(() -> "steps down, because it is no voter any more");
+            raft.follow(term);
+        }
     }
 
     private boolean isConfirmed(long nanos) {
