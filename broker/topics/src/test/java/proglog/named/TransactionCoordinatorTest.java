@@ -323,12 +323,10 @@ final class TransactionCoordinatorTest {
         assertThat(store.all()).hasSize(taken);
 
         millis.addAndGet(Duration.ofMinutes(1).toMillis());
-        tickUntil(() -> store.all().size() <= taken - 4);
+        // The ids of one eviction are deleted side by side, in any order.
+        tickUntil(() -> store.all().stream().noneMatch(one -> one.getId().matches("job-[0-3]")));
 
-        assertThat(store.all())
-                .map(TransactionState::getId)
-                .doesNotContain("job-0")
-                .contains("job-" + (taken - 1));
+        assertThat(store.all()).map(TransactionState::getId).contains("job-" + (taken - 1));
         start("job-" + taken, "sink");
     }
 
