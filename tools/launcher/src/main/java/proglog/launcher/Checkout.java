@@ -50,12 +50,12 @@ public record Checkout(Path root) {
         for (String name : Text.names(root)) {
             product = Math.max(product, newest(name + "/pom.xml"));
         }
-        for (String module : product()) {
+        List<String> counted = product();
+        for (String module : counted) {
             product = Math.max(product, newestOf(module, sources));
         }
         for (String module : modules) {
-            boolean isCounted = product().contains(module);
-            long own = isCounted ? 0 : newestOf(module, sources);
+            long own = counted.contains(module) ? 0 : newestOf(module, sources);
             if (!wasBuilt(module) || Math.max(product, own) > builtAt(module)) {
                 return false;
             }
