@@ -27,12 +27,6 @@ record Module(String name, String artifact, List<String> dependencies) {
         return new Module(name, element(pom, "artifactId"), dependencies);
     }
 
-    /// The folders of all modules, in the order of the root's POM.
-    static Stream<String> names(Path root) {
-        return all(Chapter.read(root.resolve("pom.xml")), "<module>(.*?)</module>")
-                .map(found -> found.group(1));
-    }
-
     /// The module `name` and those of ours that it needs, each after those that it needs itself.
     static List<Module> withNeeds(Path root, String name) {
         List<Module> all =
