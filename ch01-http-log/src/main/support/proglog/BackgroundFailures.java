@@ -1,6 +1,7 @@
 package proglog;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
@@ -12,9 +13,10 @@ import java.util.logging.Logger;
 /// Takes the failures of work for which no caller waits. Thread-safe.
 ///
 /// A task expects that there is no leader, that a peer is down, that retention overtakes it, and
-/// that its log closes. It retries, and such a failure is logged at `DEBUG`. Any other failure is
-/// counted, and logged as a warning with its stack trace: once a minute for each task and class of
-/// failure. The counts belong to the process, as the server log and Raft's threads do.
+/// that its log closes. It retries, and such a failure is logged at `DEBUG`, or as a warning once
+/// it has lasted a minute. Any other failure is counted, and logged as a warning with its stack
+/// trace: once a minute for each task and class of failure. The counts belong to the process, as
+/// the server log and Raft's threads do.
 public final class BackgroundFailures {
 
     // This package needs only the JDK. A node passes these lines on to its server log.
@@ -22,28 +24,39 @@ public final class BackgroundFailures {
     private static final Duration QUIET = Duration.ofMinutes(1);
     private static final Map<String, Long> COUNTS = new ConcurrentHashMap<>();
     private static final Map<String, Deadline> WARNED = new ConcurrentHashMap<>();
+    private static final Map<String, FailureSeries> EXPECTED = new HashMap<>(); // its own lock
 
     private BackgroundFailures() {}
 
     /// Runs `work`, and [reports][#report] its failure instead of throwing it.
     public static void attempt(String task, Runnable work) {
+        attempt(task, Duration.ZERO, work);
+    }
+
+    /// The same for a task that runs again after `pause`.
+    static void attempt(String task, Duration pause, Runnable work) {
         try {
             work.run();
         } catch (RuntimeException | Error failure) {
-            report(task, failure);
+            report(task, pause, failure, System.nanoTime());
         }
     }
 
     /// Takes a `failure` of `task`, which is the name of a thread. Only its first word counts,
     /// without numbers, so that the threads of a pool are one task.
     public static void report(String task, Throwable failure) {
+        report(task, Duration.ZERO, failure, System.nanoTime());
+    }
+
+    static void report(String task, Duration pause, Throwable failure, long nanos) {
         Throwable cause = failure.getCause();
         if (cause != null
                 && (failure instanceof CompletionException
                         || failure instanceof ExecutionException)) {
-            report(task, cause);
+            report(task, pause, cause, nanos);
         } else if (isExpected(failure)) {
             logger.log(Level.FINE, failure, () -> "the background task " + task + " must retry");
+            warnIfLasting(name(task), pause, failure, nanos);
         } else {
             warn(name(task), failure);
         }
@@ -74,6 +87,22 @@ public final class BackgroundFailures {
         return (failure instanceof CommitLogException && !(failure instanceof CorruptLogException))
                 || failure instanceof CancellationException
                 || Thread.currentThread().isInterrupted(); // it is being closed
+    }
+
+    private static void warnIfLasting(String task, Duration pause, Throwable failure, long nanos) {
+        FailureSeries series;
+        synchronized (EXPECTED) {
+            series = EXPECTED.getOrDefault(task, FailureSeries.from(nanos));
+            EXPECTED.put(task, series.failed(nanos, pause));
+        }
+        if (series.isDue(nanos)) {
+            logger.warning(
+                    "the background task %s has kept failing for %s s, and retries: %s"
+                            .formatted(
+                                    task,
+                                    Duration.ofNanos(nanos - series.firstNanos()).toSeconds(),
+                                    failure));
+        }
     }
 
     private static void warn(String task, Throwable failure) {

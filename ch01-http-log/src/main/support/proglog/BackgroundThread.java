@@ -38,7 +38,7 @@ public final class BackgroundThread implements AutoCloseable {
                 () -> {
                     while (true) {
                         Thread.sleep(pause);
-                        BackgroundFailures.attempt(name, task);
+                        BackgroundFailures.attempt(name, pause, task);
                     }
                 });
     }

@@ -2,6 +2,7 @@ package proglog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
@@ -10,6 +11,8 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class BackgroundFailuresTest {
 
@@ -48,6 +51,31 @@ final class BackgroundFailuresTest {
         assertThat(BackgroundFailures.counts()).containsEntry("buggy", 11L);
         assertThat(linesOf("buggy"))
                 .containsExactly("WARNING ArithmeticException", "WARNING CorruptLogException");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lasting,      0, 0 30 59 60 90 119 120, 60 120",
+        "interrupted,  0, 0 30 71 100 130 131,   60",
+        "rare,       600, 0 600 1800 2400,       600 600"
+    })
+    void warnsOfAnExpectedFailureOnceInEachMinuteThatItLasts(
+            String task, int pause, String seconds, String warnings) {
+        for (String second : seconds.split(" ", -1)) {
+            BackgroundFailures.report(
+                    task,
+                    Duration.ofSeconds(pause),
+                    new LogUnavailableException("no leader"),
+                    Duration.ofSeconds(Long.parseLong(second)).toNanos());
+        }
+
+        assertThat(logged)
+                .map(java.util.logging.LogRecord::getMessage)
+                .filteredOn(line -> line.contains(task))
+                .allMatch(line -> line.endsWith("no leader"))
+                .map(line -> line.replaceAll("\\D", ""))
+                .containsExactly(warnings.split(" ", -1));
+        assertThat(BackgroundFailures.counts()).doesNotContainKey(task);
     }
 
     @Test
