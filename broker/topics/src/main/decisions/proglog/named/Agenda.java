@@ -93,6 +93,10 @@ final class Agenda {
         alarms.add(alarm);
     }
 
+    boolean hasAlarm(long id) {
+        return alarmOf.containsKey(id);
+    }
+
     void cancelAlarm(long id) {
         Alarm alarm = alarmOf.remove(id);
         if (alarm != null) {

@@ -2,6 +2,7 @@ package proglog.named;
 
 import java.time.Duration;
 import java.util.Optional;
+import proglog.named.ReplicaLife.Broken;
 import proglog.named.ReplicaLife.Closed;
 import proglog.named.ReplicaLife.Corrupt;
 import proglog.named.ReplicaLife.Deleted;
@@ -33,6 +34,7 @@ final class Lifecycle {
     private Optional<Standing> published = Optional.empty();
     private Urgency raised = Urgency.NONE; // until the replica rests
     private String problem = ""; // of the last failure, also while the step is retried
+    private boolean mayBeUnpublished;
     private boolean hasBegun;
     private boolean wasOpen;
     private boolean wasShared;
@@ -116,6 +118,8 @@ final class Lifecycle {
         }
         return switch (life) {
             case Opened _ -> Optional.of(new Step.Close());
+            case Broken(long closeNanos) ->
+                    view.now >= closeNanos ? Optional.of(new Step.Close()) : Optional.empty();
             case Closed _ -> inspect(true);
             case Waiting(var partition) -> inspect(!wanted().equals(Optional.of(partition)));
             case Failed(long retryNanos) -> inspect(view.now >= retryNanos);
@@ -163,12 +167,40 @@ final class Lifecycle {
         }
         problem = reason;
         hasBegun = false;
-        life = new Failed(view.after(AFTER_FAILURE));
-        agenda.alarm(id, view.after(AFTER_FAILURE));
+        long retryNanos = view.after(AFTER_FAILURE);
+        life = new Failed(retryNanos);
+        agenda.alarm(id, retryNanos);
+    }
+
+    /// Closes the replica in whichever state it is, and begins anew after a pause. It does not
+    /// [#touch] the replica, so it also works after an exception there.
+    void breakDown(String reason) {
+        if (!(life instanceof Broken)) {
+            long closeNanos = life instanceof Failed ? view.after(AFTER_FAILURE) : view.now;
+            fail(reason);
+            life = new Broken(closeNanos);
+            agenda.alarm(id, closeNanos);
+        } else if (!agenda.hasAlarm(id)) {
+            agenda.alarm(id, view.after(AFTER_FAILURE));
+        }
+    }
+
+    /// The next look repeats whatever is still due of the action.
+    void actionFailed(String reason) {
+        mayBeUnpublished = true;
+        isResting = false;
+        if (open().filter(OpenReplica::mayRetry).isPresent()) {
+            agenda.alarm(id, view.after(Agenda.PERIOD));
+        } else {
+            breakDown(reason);
+        }
     }
 
     void ended(Step step, Step.Result result) {
-        if (step.lane() == Lane.FILES || step.lane() == Lane.CLAIMS) {
+        if (step.work() instanceof Step.Close) {
+            closed(result);
+        } else if (step.lane() == Lane.FILES || step.lane() == Lane.CLAIMS) {
+            ReplicaLife before = life;
             hasBegun = true;
             boolean hasBirthright =
                     step.work() instanceof Step.Open opening && birth.takeRight(opening, view.self);
@@ -178,11 +210,25 @@ final class Lifecycle {
                 case Step.Found(var files) -> life = found((Step.OnFiles) step.work(), files);
                 case Step.Done _, Step.Listed _ -> done(step.work(), hasBirthright);
             }
+            life = before instanceof Broken ? before : life; // it broke while the step ran
         } else if (life instanceof Opened(var replica) && !replica.ended(step, result)) {
             publish();
             return;
         }
         touch();
+    }
+
+    // After a failed step the replica may still be open, so no other step may touch its files.
+    private void closed(Step.Result result) {
+        if (result instanceof Step.Failed(String reason)) {
+            fail(reason);
+            breakDown(reason);
+        } else if (life instanceof Broken) {
+            fail(problem);
+        } else {
+            hasBegun = true;
+            life = new Closed();
+        }
     }
 
     // The catalogue may have changed during a removal.
@@ -197,13 +243,10 @@ final class Lifecycle {
     }
 
     private void done(Work work, boolean hasBirthright) {
-        Optional<String> failure = open().flatMap(OpenReplica::failure);
-        if (failure.isPresent() && wanted().isPresent()) {
-            fail(failure.get());
-        } else if (work instanceof Step.Open(var partition, var replica, _)) {
+        if (work instanceof Step.Open(var partition, var replica, _)) {
+            problem = life instanceof Broken ? problem : "";
             life = new Opened(new OpenReplica(node, partition, replica.getTicket(), hasBirthright));
             wasOpen = true;
-            problem = "";
         } else if (!(work instanceof Step.StoreClaim)) {
             life = new Closed();
         }
@@ -283,21 +326,22 @@ final class Lifecycle {
         isResting &= life instanceof Opened;
         Optional<Standing> now =
                 open().map(replica -> replica.standing(raised, isResting))
-                        .or(() -> wanted().map(this::closed));
+                        .or(() -> wanted().map(this::whileClosed));
         boolean exists = !(life instanceof Deleted);
         Agenda.put(agenda.awake, id, exists && !isResting);
         Agenda.put(agenda.leaderless, id, open().map(OpenReplica::isOrphaned).orElse(exists));
         Agenda.put(agenda.inLine, id, open().filter(OpenReplica::isInLine).isPresent());
-        if (!now.equals(published)) {
+        if (!now.equals(published) || mayBeUnpublished) {
             if (Standing.isNews(published, now)) {
                 agenda.addNews(urgency() == Urgency.IN_USE);
             }
             published = now;
+            mayBeUnpublished = false;
             node.act(new NodeAction.Publish(id, now));
         }
     }
 
-    private Standing closed(LogState partition) {
+    private Standing whileClosed(LogState partition) {
         boolean isLost = life instanceof Waiting && own().filter(Assignments::votes).isPresent();
         String why = isLost ? "it has lost its files, and is leaving" : problem;
         CopyReport.Builder report = CopyReport.newBuilder().setUrgency(raised.reported());

@@ -12,8 +12,26 @@ sealed interface NodeAction
                 NodeAction.Wake,
                 NodeAction.Publish,
                 NodeAction.Warn,
+                NodeAction.Report,
                 NodeAction.Poll,
                 NodeAction.Announce {
+
+    /// The event that the core needs if this action throws. The next poll makes up for a poll or an
+    /// announcement, and no decision depends on the server log.
+    default Optional<NodeEvent> failed(String reason) {
+        return switch (this) {
+            case Step step -> Optional.of(new NodeEvent.Ended(step, new Step.Failed(reason)));
+            case Observe(var partition) -> failed(partition.getId(), reason);
+            case Quiesce(long id, _) -> failed(id, reason);
+            case Wake(long id) -> failed(id, reason);
+            case Publish(long id, _) -> failed(id, reason);
+            case Warn _, Report _, Poll _, Announce _ -> Optional.empty();
+        };
+    }
+
+    private static Optional<NodeEvent> failed(long id, String reason) {
+        return Optional.of(new NodeEvent.ActionFailed(id, reason));
+    }
 
     /// Applies the settings of `partition` to its open replica, and responds with its [RaftView].
     record Observe(LogState partition) implements NodeAction {}
@@ -29,6 +47,9 @@ sealed interface NodeAction
 
     /// Writes to the server log that the replica has a new `problem`.
     record Warn(long id, String problem) implements NodeAction {}
+
+    /// Writes to the server log that the core itself has thrown `bug`.
+    record Report(Throwable bug) implements NodeAction {}
 
     /// Asks each node for its report, unless that node has not responded to the last request.
     record Poll() implements NodeAction {}

@@ -17,7 +17,8 @@ import proglog.named.v1.CatalogueState;
 import proglog.named.v1.NodeReport;
 
 /// The decisions of one node: each [NodeEvent] changes its state, and gives the [NodeAction]s that
-/// follow. An event costs time only for the replicas that it concerns. Not thread-safe.
+/// follow. An event costs time only for the replicas that it concerns, and an exception stops only
+/// the replica that has caused it. Not thread-safe.
 final class NodeCore {
 
     private static final Duration ELECTION_POLL = Duration.ofMillis(50);
@@ -31,6 +32,7 @@ final class NodeCore {
     private final NodeContext node;
     private final Chores chores;
     private final SortedMap<Long, Lifecycle> replicas = new TreeMap<>();
+    private boolean mayHaveMissed; // a change, because of an exception
     private long periodNanos; // when the next period begins
     private long polledNanos;
     private int leaderless; // after the last event
@@ -51,11 +53,32 @@ final class NodeCore {
     /// @param nanos since any earlier moment
     List<NodeAction> handle(long nanos, NodeEvent event) {
         view.now = nanos;
+        attempt(() -> dispatch(event));
+        countLeaderless();
+        lanes.begin(nanos, node::act);
+        List<NodeAction> actions = List.copyOf(node.actions());
+        node.actions().clear();
+        return actions;
+    }
+
+    // Replicas may have missed the rest of the work, so the next period touches all of them.
+    private void attempt(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException | Error bug) {
+            node.act(new NodeAction.Report(bug));
+            mayHaveMissed = true;
+        }
+    }
+
+    private void dispatch(NodeEvent event) {
         switch (event) {
             case NodeEvent.Tick tick -> tick(tick);
             case NodeEvent.CatalogueChanged(var all, var shared) -> changed(all, shared);
             case NodeEvent.Reported reported -> reported(reported);
             case NodeEvent.RaftChanged(long id) -> with(id, Lifecycle::touch);
+            case NodeEvent.RaftFailed(long id, var why) -> with(id, one -> one.breakDown(why));
+            case NodeEvent.ActionFailed(long id, var why) -> with(id, one -> one.actionFailed(why));
             case NodeEvent.Observed(long id, var raft) -> with(id, one -> one.observed(raft));
             case NodeEvent.Quiesced(long id, boolean isQuiescent, var alarm) ->
                     with(id, one -> one.quiesced(isQuiescent, alarm));
@@ -69,14 +92,9 @@ final class NodeCore {
             }
             case NodeEvent.Stopping _ -> {
                 view.isStopping = true;
-                replicas.values().forEach(Lifecycle::handOver);
+                each(replicas.keySet(), Lifecycle::handOver);
             }
         }
-        countLeaderless();
-        lanes.begin(nanos, node::act);
-        List<NodeAction> actions = List.copyOf(node.actions());
-        node.actions().clear();
-        return actions;
     }
 
     /// When the next tick is due at the latest.
@@ -114,9 +132,19 @@ final class NodeCore {
         if (agenda.takeNews()) {
             node.act(new NodeAction.Announce());
         }
-        chores.tick(tick, isPeriod);
-        agenda.alarmed(view.now).forEach(id -> with(id, Lifecycle::alarm));
-        agenda.pass(view.now).forEach(id -> with(id, Lifecycle::look));
+        if (isPeriod && mayHaveMissed) {
+            mayHaveMissed = false;
+            attempt(this::touchAll);
+        }
+        attempt(() -> chores.tick(tick, isPeriod));
+        each(agenda.alarmed(view.now), Lifecycle::alarm);
+        each(agenda.pass(view.now), Lifecycle::look);
+    }
+
+    private void touchAll() {
+        changed(view.all, view.shared);
+        view.idsHere().forEach(this::keep);
+        touch(replicas.keySet());
     }
 
     // A node of an earlier version announces no change.
@@ -226,13 +254,22 @@ final class NodeCore {
     }
 
     private void touch(Collection<Long> ids) {
-        List.copyOf(ids).forEach(id -> with(id, Lifecycle::touch));
+        each(ids, Lifecycle::touch);
+    }
+
+    private void each(Collection<Long> ids, Consumer<Lifecycle> change) {
+        List.copyOf(ids).forEach(id -> with(id, change));
     }
 
     private void with(long id, Consumer<Lifecycle> change) {
         Lifecycle replica = replicas.get(id);
         if (replica != null) {
-            change.accept(replica);
+            try {
+                change.accept(replica);
+            } catch (RuntimeException | Error bug) { // its state is unknown, unlike the others'
+                node.act(new NodeAction.Report(bug));
+                replica.breakDown("a decision about it has failed: " + bug);
+            }
             if (replica.life() instanceof ReplicaLife.Deleted) {
                 replicas.remove(id);
                 agenda.cancelAlarm(id);

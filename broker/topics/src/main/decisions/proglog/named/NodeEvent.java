@@ -33,6 +33,13 @@ sealed interface NodeEvent {
     /// The Raft member of an open replica has another leader, or has woken.
     record RaftChanged(long id) implements NodeEvent {}
 
+    /// The Raft member of an open replica is out of service.
+    record RaftFailed(long id, String reason) implements NodeEvent {}
+
+    /// An action for the replica has thrown, and may have had a part of its effect. A [Step] ends
+    /// with a result instead.
+    record ActionFailed(long id, String reason) implements NodeEvent {}
+
     /// The response to [NodeAction.Observe].
     record Observed(long id, RaftView view) implements NodeEvent {}
 

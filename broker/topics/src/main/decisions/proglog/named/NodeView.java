@@ -35,11 +35,13 @@ final class NodeView {
 
     /// Indexes the partitions of [#all]. Returns the ids whose entry has changed or is gone.
     SortedSet<Long> index() {
-        Map<Long, LogState> before = byId;
-        byId = HashMap.newHashMap(all.getLogsCount());
+        // A partition that a half-built index lacks would count as deleted.
+        Map<Long, LogState> next = HashMap.newHashMap(all.getLogsCount());
         for (LogState partition : all.getLogsMap().values()) {
-            byId.merge(partition.getId(), partition, (one, twin) -> isHere(one) ? one : twin);
+            next.merge(partition.getId(), partition, (one, twin) -> isHere(one) ? one : twin);
         }
+        Map<Long, LogState> before = byId;
+        byId = next;
         SortedSet<Long> changed = new TreeSet<>();
         byId.forEach((id, partition) -> {
             if (!partition.equals(before.remove(id))) {
@@ -48,6 +50,11 @@ final class NodeView {
         });
         changed.addAll(before.keySet());
         return changed;
+    }
+
+    /// The indexed partitions that have a replica on this node.
+    List<Long> idsHere() {
+        return byId.values().stream().filter(this::isHere).map(LogState::getId).toList();
     }
 
     Optional<LogState> partition(long id) {

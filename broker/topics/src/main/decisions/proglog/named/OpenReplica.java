@@ -18,6 +18,8 @@ final class OpenReplica {
     private static final Duration ENTRY_PERIOD = Duration.ofSeconds(1);
     private static final Duration STEADY = Duration.ofSeconds(5); // before a leader returns
     private static final Duration QUORUM_PERIOD = Duration.ofMillis(250);
+    private static final Duration FAILURES_APART = Duration.ofSeconds(10);
+    private static final int MOST_FAILURES = 5;
     private static final int FEW_ELECTIONS = 32;
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -37,6 +39,8 @@ final class OpenReplica {
     private boolean hasPassedBarrier; // however late
     private long candidacy = -1; // the term in which it has taken its turn
     private long steadyNanos = NEVER; // the preferred leader has been fit for long enough then
+    private int failures; // of actions, in a series
+    private long failingNanos; // until then a failure continues that series
     // No step of each kind begins earlier.
     private long changeNanos;
     private long quorumNanos;
@@ -55,12 +59,15 @@ final class OpenReplica {
     /// Whether the replica may stay open, now that the catalogue says `now`.
     boolean matches(LogState now) {
         return now.getGeneration() == replicas.partition().getGeneration()
-                && Assignments.on(now, view.self).orElseThrow().getTicket() == ticket
-                && failure().isEmpty();
+                && Assignments.on(now, view.self).orElseThrow().getTicket() == ticket;
     }
 
-    Optional<String> failure() {
-        return seen.flatMap(RaftView::failure);
+    /// Counts an action that has thrown, and returns whether another look is worth a try. A single
+    /// look may fail because retention or a snapshot has overtaken it.
+    boolean mayRetry() {
+        failures = view.now < failingNanos ? failures + 1 : 1;
+        failingNanos = view.after(FAILURES_APART);
+        return failures < MOST_FAILURES;
     }
 
     boolean leads() {

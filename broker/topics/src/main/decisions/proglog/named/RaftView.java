@@ -13,12 +13,10 @@ import proglog.named.v1.CopyReport;
 /// @param committed the offset after the last committed record
 /// @param voters the Raft configuration; only a leader needs it
 /// @param hasWork whether compaction is due, or the replica leads and has an open transaction
-/// @param failure why the replica is out of service
 record RaftView(
         CopyReport report,
         Optional<String> leader,
         long latestTerm,
         long committed,
         List<ClusterNode> voters,
-        boolean hasWork,
-        Optional<String> failure) {}
+        boolean hasWork) {}

@@ -13,8 +13,8 @@ import proglog.named.v1.LogState;
 ///    │ │                     │ │ OnFiles, StoreClaim
 ///    │ └─ Waiting ◀──────────┘ └───── OnFiles ─────────────────▶ Deleted
 ///    │    until the catalogue changes
-///    └─── Failed ◀── any step that fails, and a Raft member that fails
-///         for three seconds
+///    └─── Failed ◀──────────────────── any other step that fails
+///         for 3 s ◀── Close ── Broken ◀── a Close, a Raft member, looks or the core that fail
 /// ```
 sealed interface ReplicaLife {
 
@@ -34,6 +34,10 @@ sealed interface ReplicaLife {
     /// The replica takes part in its Raft group.
     record Opened(OpenReplica replica) implements ReplicaLife {}
 
+    /// The replica may be open, but is out of service. It is closed at `closeNanos`.
+    record Broken(long closeNanos) implements ReplicaLife {}
+
+    /// The replica is closed, and begins anew at `retryNanos`.
     record Failed(long retryNanos) implements ReplicaLife {}
 
     /// The files are gone, and the core forgets the replica.

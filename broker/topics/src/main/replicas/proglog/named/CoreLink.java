@@ -11,6 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import proglog.BackgroundFailures;
 
 /// What other threads share with the [Reconciler]'s: the events that they have for the core, and
 /// the [Standing]s that it has published. Thread-safe.
@@ -55,7 +56,8 @@ final class CoreLink {
         Optional.ofNullable(events.poll(nanos - time(System.nanoTime()), TimeUnit.NANOSECONDS))
                 .ifPresent(taken::add);
         events.drainTo(taken);
-        taken.forEach(event -> event.get().ifPresent(handler));
+        taken.forEach(
+                event -> BackgroundFailures.attempt("logs", () -> event.get().ifPresent(handler)));
     }
 
     /// The replica is reported as it is from now on, although the core looks at it only later.

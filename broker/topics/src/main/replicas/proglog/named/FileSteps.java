@@ -138,6 +138,10 @@ record FileSteps(ReplicaContext node, ReplicaFiles files) {
             throw failure;
         }
         open.add(replica);
+        var _ =
+                replica.failure()
+                        .thenAccept(
+                                why -> node.link().post(new NodeEvent.RaftFailed(files.id(), why)));
         return new Step.Done();
     }
 }

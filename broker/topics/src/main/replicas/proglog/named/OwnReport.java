@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import proglog.BackgroundFailures;
 import proglog.Deadline;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.NodeReport;
@@ -57,9 +58,20 @@ final class OwnReport {
 
     private CopyReport report(long id, boolean isDetailed) {
         return open.find(id)
-                .map(replica -> replica.report(isDetailed))
+                .map(replica -> report(replica, isDetailed))
                 .or(() -> link.standing(id).map(Standing::report).filter(one -> !one.getIsOpen()))
                 .orElse(CopyReport.getDefaultInstance());
+    }
+
+    // One replica must not take the report of the whole node with it.
+    private CopyReport report(Replica replica, boolean isDetailed) {
+        try {
+            return replica.report(isDetailed);
+        } catch (RuntimeException failure) {
+            BackgroundFailures.report("logs-reports", failure);
+            link.postOnce(new NodeEvent.ActionFailed(replica.id(), Steps.reason(failure)));
+            return CopyReport.newBuilder().setProblem(Steps.reason(failure)).build();
+        }
     }
 
     void stop() {

@@ -70,54 +70,72 @@ final class Reconciler {
 
     private void tick() {
         boolean leads = node.editor().cluster().leadership().isSelf();
-        boolean mustRegister = false;
-        // The check may read all partitions, but a new broker waits for its id.
-        if (registryCheck.hasPassed() || !registration.hasId()) {
-            registryCheck = Deadline.after(Agenda.PERIOD);
-            mustRegister = !node.isIdle() && registration.isDue(); // idle, it knows no members
-        }
-        feed(new NodeEvent.Tick(node.reports().nodes(), leads, node.isIdle(), mustRegister));
+        feed(new NodeEvent.Tick(node.reports().nodes(), leads, node.isIdle(), mustRegister()));
         List<String> advice = isCurrent() ? node.catalogue().sharedIds().advice() : List.of();
         advice.stream().filter(line -> !advised.contains(line)).forEach(logger::error);
         advised = advice;
     }
 
-    @SuppressWarnings("ReferenceEquality") // an unchanged catalogue is the same object
-    private void feed(NodeEvent event) {
-        CatalogueState all = node.catalogue().state();
-        if (all != fed) {
-            fed = all;
-            handle(new NodeEvent.CatalogueChanged(all, node.catalogue().sharedIds()));
+    // The check may read all partitions, but a new broker waits for its id.
+    private boolean mustRegister() {
+        try {
+            if (registryCheck.hasPassed() || !registration.hasId()) {
+                registryCheck = Deadline.after(Agenda.PERIOD);
+                return !node.isIdle() && registration.isDue(); // idle, it knows no members
+            }
+        } catch (RuntimeException failure) { // the replicas still need the tick
+            BackgroundFailures.report("logs", failure);
         }
+        return false;
+    }
+
+    private void feed(NodeEvent event) {
+        BackgroundFailures.attempt("logs", this::feedCatalogue);
         handle(event);
     }
 
-    // A replica that fails must not keep the others waiting.
+    @SuppressWarnings("ReferenceEquality") // an unchanged catalogue is the same object
+    private void feedCatalogue() {
+        CatalogueState all = node.catalogue().state();
+        if (all != fed) {
+            handle(new NodeEvent.CatalogueChanged(all, node.catalogue().sharedIds()));
+            fed = all;
+        }
+    }
+
     private void handle(NodeEvent event) {
-        BackgroundFailures.attempt(
-                "logs",
-                () ->
-                        core.handle(link.time(System.nanoTime()), event)
-                                .forEach(
-                                        one -> BackgroundFailures.attempt("logs", () -> act(one))));
+        for (NodeAction action : core.handle(link.time(System.nanoTime()), event)) {
+            try {
+                act(action);
+            } catch (RuntimeException | Error failure) {
+                BackgroundFailures.report("logs", failure);
+                action.failed(Steps.reason(failure)).ifPresent(this::handle);
+            }
+        }
+    }
+
+    // The core hears of a failed Raft member by an event of its own.
+    private Optional<Replica> inService(long id) {
+        return open.find(id).filter(replica -> !replica.failure().isDone());
     }
 
     private void act(NodeAction action) {
         switch (action) {
             case Step step -> steps.begin(step);
             case NodeAction.Observe(var partition) ->
-                    open.find(partition.getId())
+                    inService(partition.getId())
                             .map(one -> new NodeEvent.Observed(one.id(), one.observe(partition)))
                             .ifPresent(this::handle);
             case NodeAction.Quiesce(long id, var idle) ->
-                    open.find(id).map(one -> one.quiesce(idle)).ifPresent(this::handle);
-            case NodeAction.Wake(long id) -> open.find(id).ifPresent(Replica::wake);
+                    inService(id).map(one -> one.quiesce(idle)).ifPresent(this::handle);
+            case NodeAction.Wake(long id) -> inService(id).ifPresent(Replica::wake);
             case NodeAction.Publish(long id, var standing) -> report.publish(id, standing);
             case NodeAction.Warn(long id, var problem) ->
                     logger.warn(
                             "the replica in {} has failed, retrying: {}",
                             ReplicaFiles.of(node.data(), id).directory(),
                             problem);
+            case NodeAction.Report(var bug) -> BackgroundFailures.report("logs", bug);
             case NodeAction.Poll _ -> node.reports().poll();
             case NodeAction.Announce _ -> node.reports().announce();
         }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import proglog.CommitLog;
@@ -58,9 +59,9 @@ final class Replica implements AutoCloseable {
     private volatile List<ClusterNode> voters = List.of(); // by the reconciler's thread
     private long votersAtIndex = -1; // by the same thread
     private CleanupPolicy chosen; // by the topic's settings; by the reconciler's thread
+    private CleanupPolicy retained; // what the engine has; by the same thread
     private Optional<Instant> policyEnd = Optional.empty(); // by the same thread
-    private volatile LogState
-            configured; // whose retention the engine has; by the reconciler's thread
+    private volatile LogState configured; // by the same thread
 
     /// The encoding of a call's values.
     enum Values {
@@ -86,6 +87,7 @@ final class Replica implements AutoCloseable {
         this.raft = state.engine();
         this.configured = opened;
         this.chosen = node.policy(opened);
+        this.retained = chosen;
         this.opened = opened;
         this.log = partition.log();
         this.partition = partition;
@@ -210,16 +212,13 @@ final class Replica implements AutoCloseable {
     /// Applies the settings of `now`, and tells the core what it sees. A leader also trims what has
     /// expired. For the reconciler's thread.
     RaftView observe(LogState now) {
-        Optional<String> failure = Optional.ofNullable(log.consensus().failure().getNow(null));
         Leadership led = raft.leadership();
-        if (failure.isEmpty()) {
-            configure(now);
-            // Raft's configuration is behind its lock, and only an entry changes it.
-            long last = JRaftGroups.lastIndex(raft);
-            if (led.isSelf() || (isOrphaned() && votersAtIndex != last)) {
-                voters = raft.nodes();
-                votersAtIndex = voters.isEmpty() || led.isSelf() ? -1 : last;
-            }
+        configure(now);
+        // Raft's configuration is behind its lock, and only an entry changes it.
+        long last = JRaftGroups.lastIndex(raft);
+        if (led.isSelf() || (isOrphaned() && votersAtIndex != last)) {
+            voters = raft.nodes();
+            votersAtIndex = voters.isEmpty() || led.isSelf() ? -1 : last;
         }
         // A leader asks the coordinator about a transaction that stays open.
         return new RaftView(
@@ -229,8 +228,12 @@ final class Replica implements AutoCloseable {
                 raft.commands().orElseThrow().committedOffset(),
                 voters,
                 !cleaner.isSettled()
-                        || (led.isSelf() && !partition.transactions().open().isEmpty()),
-                failure);
+                        || (led.isSelf() && !partition.transactions().open().isEmpty()));
+    }
+
+    /// Completes with the reason when the Raft member goes out of service.
+    CompletableFuture<String> failure() {
+        return raft.failure();
     }
 
     private void configure(LogState now) {
@@ -238,12 +241,11 @@ final class Replica implements AutoCloseable {
             chosen = node.policy(now);
             configured = now;
         }
-        CleanupPolicy before = state.policy();
         AgeClock clock = node.catalogue().ageClock();
         // This comes first, so that no change falls between the policy and its end.
         policyEnd = chosen.nextChange(clock, System.currentTimeMillis());
         state.configure(chosen, clock);
-        if (!state.policy().equals(before)) {
+        if (!state.policy().equals(retained)) {
             changeRetention();
         }
         awaitTrims();
@@ -272,6 +274,7 @@ final class Replica implements AutoCloseable {
     private void changeRetention() {
         JRaftGroups.changeRetention(
                 raft, state.policy().applyTo(ReplicaContext.config(node.config(), opened.getId())));
+        retained = state.policy();
     }
 
     // A leader of an earlier version trims nothing that expires.

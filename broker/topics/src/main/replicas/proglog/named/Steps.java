@@ -1,5 +1,6 @@
 package proglog.named;
 
+import com.google.common.base.Strings;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,18 +68,14 @@ final class Steps {
                 new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    /// Does not wait. The step keeps its replica, even if another one is opened meanwhile.
+    /// Does not wait, and throws if the step cannot begin. The step keeps its replica, even if
+    /// another one is opened meanwhile.
     void begin(Step step) {
         Optional<Replica> replica = open.find(step.id());
-        try {
-            if (step.work() instanceof Step.Barrier) {
-                var _ = barrier(raft(replica)).whenComplete((_, why) -> end(step, why));
-            } else {
-                (step.lane() == Lane.FILES ? forFiles : forOthers)
-                        .execute(() -> run(step, replica));
-            }
-        } catch (RuntimeException | Error failure) {
-            end(step, failure);
+        if (step.work() instanceof Step.Barrier) {
+            var _ = barrier(raft(replica)).whenComplete((_, why) -> end(step, why));
+        } else {
+            (step.lane() == Lane.FILES ? forFiles : forOthers).execute(() -> run(step, replica));
         }
     }
 
@@ -107,9 +104,15 @@ final class Steps {
                     partition.getName(),
                     failure.getMessage());
         }
-        Step.Result result =
-                failure == null ? DONE : new Step.Failed(String.valueOf(failure.getMessage()));
+        Step.Result result = failure == null ? DONE : new Step.Failed(reason(failure));
         node.link().post(new NodeEvent.Ended(step, result));
+    }
+
+    /// `failure` as the problem of a replica, which must not be empty.
+    static String reason(Throwable failure) {
+        return Strings.isNullOrEmpty(failure.getMessage())
+                ? failure.toString()
+                : failure.getMessage();
     }
 
     private Step.Result take(Step step, Optional<Replica> replica) throws IOException {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ final class NodeCoreTest {
     private final List<Long> looks = new ArrayList<>();
     private final CopyReport.Builder raft = CopyReport.newBuilder().setIsOpen(true).setTerm(4);
     private Optional<String> leader = Optional.empty();
-    private Optional<String> failure = Optional.empty();
+    private Predicate<NodeAction> throwing = _ -> false;
     private Optional<Duration> alarm = Optional.empty();
     private long term = 4;
     private long epoch = 1;
@@ -52,11 +53,15 @@ final class NodeCoreTest {
 
     private void feed(NodeEvent event) {
         for (NodeAction action : core.handle(now, event)) {
+            if (throwing.test(action)) {
+                action.failed("it has thrown").ifPresent(this::feed);
+                continue;
+            }
             switch (action) {
                 case Step step -> running.add(step);
                 case NodeAction.Observe(var partition) -> {
                     looks.add(partition.getId());
-                    var view = new RaftView(raft.build(), leader, term, 0, NODES, false, failure);
+                    var view = new RaftView(raft.build(), leader, term, 0, NODES, false);
                     feed(new NodeEvent.Observed(partition.getId(), view));
                 }
                 case NodeAction.Quiesce(long id, _) ->
@@ -234,14 +239,100 @@ final class NodeCoreTest {
     }
 
     @Test
-    void aRaftMemberThatFailsIsClosed() {
-        failure = Optional.of("its disk is gone");
-        open(1, "a");
+    void aRaftMemberThatFailsIsClosedWithoutALookAndOpenedAgain() {
+        rest(1, "b");
+        feed(new NodeEvent.RaftFailed(1, "its disk is gone"));
+        feed(new NodeEvent.ActionFailed(1, "the log is closed"));
+        pass(0);
+        assertThat(standing().report().getProblem()).isEqualTo("its disk is gone");
+        end(Step.Close.class, new Step.Done());
+        assertThat(looks).isEmpty();
+
+        opensAfterAPause();
+    }
+
+    private void opensAfterAPause() {
+        pass(2999);
+        assertThat(running).isEmpty();
+        pass(1);
+        end(Step.OnFiles.class, new Step.Found(CLAIMED));
+        end(Step.Open.class, new Step.Done());
+        pass(1);
+        assertThat(standing().report().getProblem()).isEmpty();
+    }
+
+    @Test
+    void aRaftMemberMayFailBeforeTheCoreHearsThatItIsOpen() {
+        put(1, "a");
+        load();
+        end(Step.OnFiles.class, new Step.Found(CLAIMED));
+        feed(new NodeEvent.RaftFailed(1, "its disk is gone"));
+        end(Step.Open.class, new Step.Done());
+        end(Step.Close.class, new Step.Done());
+
+        assertThat(standing().report().getProblem()).isEqualTo("its disk is gone");
+        opensAfterAPause();
+    }
+
+    @Test
+    void noStepTouchesTheFilesUntilACloseHasSucceeded() {
+        rest(1, "b");
+        put(1, "b");
+        end(Step.Close.class, new Step.Failed("no thread"));
+        pass(2999);
+        assertThat(running).isEmpty();
+        pass(1);
+
+        assertThat(works()).containsExactly(new Step.Close());
+    }
+
+    @Test
+    void aLookThatThrowsIsRepeatedAndClosesTheReplicaIfThatLasts() {
+        rest(1, "b");
+        throwing = NodeAction.Observe.class::isInstance;
+        feed(new NodeEvent.RaftChanged(1));
+        pass(1999);
+        assertThat(running).isEmpty();
         pass(1);
         end(Step.Close.class, new Step.Done());
 
-        assertThat(core.life(1)).containsInstanceOf(ReplicaLife.Failed.class);
-        assertThat(standing().report().getProblem()).isEqualTo("its disk is gone");
+        assertThat(others).containsOnlyOnce(new NodeAction.Warn(1, "it has thrown"));
+        throwing = _ -> false;
+        opensAfterAPause();
+    }
+
+    @Test
+    void aStandingIsPublishedAgainAfterAFailure() {
+        throwing = NodeAction.Publish.class::isInstance;
+        put(1, "a");
+        load();
+        throwing = _ -> false;
+        pass(3000);
+
+        assertThat(standing().report().getProblem()).isEqualTo("it has thrown");
+    }
+
+    @Test
+    void anExceptionInTheCoreStopsOnlyTheReplicaThatHasCausedIt() {
+        rest(2, "b");
+        feed(new NodeEvent.Quiesced(1, true, Optional.of(Duration.ofSeconds(Long.MIN_VALUE))));
+        feed(new NodeEvent.RaftChanged(2));
+        pass(0);
+
+        assertThat(running).containsExactly(new Step(Step.Lane.FILES, 1, new Step.Close()));
+        assertThat(standing().report().getProblem()).contains("ArithmeticException");
+        assertThat(others).filteredOn(NodeAction.Report.class::isInstance).hasSize(1);
+        assertThat(looks).containsExactly(2L);
+    }
+
+    @Test
+    void afterAnExceptionAboutTheWholeNodeNoReplicaMissesAChange() {
+        rest(2, "b");
+        feed(new NodeEvent.Reported("c", Optional.of(report(peer()).build()), Set.of("?"), now));
+        pass(600);
+
+        assertThat(others).filteredOn(NodeAction.Report.class::isInstance).hasSize(1);
+        assertThat(looks).contains(1L, 2L);
     }
 
     @Test

@@ -2,6 +2,7 @@ package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,6 +108,25 @@ final class ReconcilerTest {
 
         ScriptedNode.await(reconciler::isCurrent);
         assertThat(BackgroundFailures.counts().get("log-chore")).isGreaterThan(before);
+    }
+
+    @Test
+    void opensAReplicaAgainWhoseLooksKeepThrowing() {
+        LogState partition = node.create(1, "a");
+        node.change(
+                partition, now -> now.toBuilder().putSettings("cleanup.policy", "compact").build());
+        Replica first = open(partition);
+        ScriptedNode.await(() -> {
+            var _ = assertDoesNotThrow(() -> first.cleaner().step(() -> {}));
+            return first.cleaner().isSettled();
+        });
+
+        first.log().consensus().close();
+        node.link.woke(1);
+
+        ScriptedNode.await(
+                () -> reconciler.open(partition).filter(one -> one != first).isPresent());
+        assertThat(open(partition).log().offsets().next()).isZero();
     }
 
     @Test

@@ -51,8 +51,7 @@ enum PlantedFault {
             "if (!before.map(NodeCore::condition)",
             "if (now.isPresent() && !before.map(NodeCore::condition)",
             "has rested for"),
-    A_FAILED_STEP_IS_NOT_RETRIED(
-            "Lifecycle", "agenda.alarm(id, view.after(AFTER_FAILURE));", "", "is not whole"),
+    A_FAILED_STEP_IS_NOT_RETRIED("Lifecycle", "agenda.alarm(id, retryNanos);", "", "is not whole"),
     FILES_OF_A_PARTITION_THAT_WAS_DELETED_MEANWHILE_STAY(
             "Chores",
             "private boolean hasListed;",

@@ -214,6 +214,7 @@ final class SimulatedProcess {
             case NodeAction.Publish(long id, var published) -> reports.publish(id, published);
             case NodeAction.Warn(long id, var problem) ->
                     cluster.story.tell(id, () -> name + " warns: " + problem);
+            case NodeAction.Report(var bug) -> throw new IllegalStateException(bug);
             case NodeAction.Poll _ -> reports.poll();
             case NodeAction.Announce _ -> reports.announce();
         }

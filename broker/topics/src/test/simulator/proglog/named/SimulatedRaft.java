@@ -48,7 +48,7 @@ final class SimulatedRaft {
     private boolean isQuiescent;
     private boolean isBlocked; // by a full disk
     private boolean isClosed;
-    private Optional<String> failure = Optional.empty();
+    private boolean hasFailed;
 
     SimulatedRaft(SimulatedProcess process, LogState partition, SimulatedDisk.Directory files) {
         this.process = process;
@@ -97,7 +97,7 @@ final class SimulatedRaft {
     }
 
     boolean isOver() {
-        return isClosed || failure.isPresent();
+        return isClosed || hasFailed;
     }
 
     void tell(Supplier<String> text) {
@@ -541,8 +541,7 @@ final class SimulatedRaft {
                 files.term,
                 committed.records,
                 cluster.members(last.voters),
-                false,
-                failure);
+                false);
     }
 
     /// Takes it out of service, as a failing disk or its watchdog does.
@@ -550,7 +549,8 @@ final class SimulatedRaft {
         if (!isOver()) {
             tell(() -> "fails: " + reason);
             use();
-            failure = Optional.of(reason);
+            hasFailed = true;
+            process.feed(new NodeEvent.RaftFailed(id, reason));
             end();
         }
     }
