@@ -133,7 +133,7 @@ final class JRaftNode implements AutoCloseable {
         try {
             JRaftOptions options = JRaftOptions.of(config, network, resources, log);
             StableStore votes = StableStore.open(config.directory());
-            new OnlyVoter(log, votes, config.self()).move(config.directory(), foundedAt);
+            new OnlyVoter(log, votes, config.self()).resume(config.directory(), foundedAt);
             FirstTerm.prepare(config, log, votes);
             LockedNode node =
                     new LockedNode(

@@ -51,9 +51,19 @@ record OnlyVoter(RaftLog log, StableStore votes, ClusterNode self) {
         return EntryCodec.toStore(entry);
     }
 
-    /// Updates the node's address in the configuration if it has moved and is the only voter: there
-    /// is no other leader that could do it. Notes the address in `directory`, unless it is still
-    /// `first`, which the group's owner has recorded.
+    /// Does at a start what no other leader could do for an only voter. Such a voter may start
+    /// without its vote, and JRaft would then lead term 1 after entries of later terms.
+    void resume(Path directory, Optional<String> first) throws IOException {
+        long last = log.term(log.nextIndex() - 1);
+        if (votes.getTerm() == 0 && last > 0) {
+            votes.setTermAndVotedFor(last, JRaftOptions.peer(self));
+        }
+        move(directory, first);
+    }
+
+    /// Updates the node's address in the configuration if it has moved and is the only voter. Notes
+    /// the address in `directory`, unless it is still `first`, which the group's owner has
+    /// recorded.
     void move(Path directory, Optional<String> first) throws IOException {
         Path file = directory.resolve(ADDRESS);
         String former = Files.exists(file) ? Files.readString(file).strip() : first.orElse("");
