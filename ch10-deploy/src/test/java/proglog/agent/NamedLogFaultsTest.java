@@ -363,6 +363,23 @@ final class NamedLogFaultsTest {
     }
 
     @Test
+    @Tag("long")
+    void aPartitionThatHasLostAllItsFilesGoesOnEmpty() throws IOException {
+        agents.startThree();
+        try (Proglog client = agents.connect("root")) {
+            client.logs().create("orders").append(Message.of("lost"));
+            LogInfo log = TestLogs.awaitWhole(client, "orders", 3);
+            TestLogs.loseReplicas(agents, client, log, List.of("a", "b", "c"));
+            assertThat(client.logs().describe("orders").getRisks(0)).contains("log recover");
+
+            client.logs().recover("orders");
+
+            assertThat(client.log("orders").append(Message.of("new"))).isZero();
+            TestLogs.awaitWhole(client, "orders", 3);
+        }
+    }
+
+    @Test
     void refusesTheFirstLogWhileANodeHasNoNamedLogs() throws IOException {
         Agent first = agents.start("a");
         AgentConfig config = agents.config("old");

@@ -83,6 +83,17 @@ final class LogCommandsTest {
     }
 
     @Test
+    void saysBeforeARecoveryThatThePartitionGoesOnEmpty() {
+        node.add("blank").change("blank", log -> log.setLeader(""));
+        node.failures.put("RecoverLog blank", Status.FAILED_PRECONDITION);
+
+        assertThat(node.run("log recover blank").printed())
+                .contains("leaves 'blank' empty; confirm with --yes");
+        assertThat(node.run("log recover blank --yes").printed())
+                .containsSubsequence("leaves 'blank' empty", "as scripted");
+    }
+
+    @Test
     void namesTheRuleThatTheAclLacks() {
         node.failures.put("DescribeLog u", Status.PERMISSION_DENIED);
 

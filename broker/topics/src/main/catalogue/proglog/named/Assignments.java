@@ -108,6 +108,14 @@ final class Assignments {
                 });
     }
 
+    /// `partition` in which the seed on `node` has become a voter with `ticket`.
+    static LogState seedAsVoter(LogState partition, String node, long ticket) {
+        return with(
+                partition,
+                node,
+                seed -> seed.setTicket(ticket).setPhase(Phase.PHASE_VOTER).clearMayBeEmpty());
+    }
+
     /// `partition` without the replica on `node`, if that replica is leaving.
     static LogState without(LogState partition, String node) {
         return partition.toBuilder()

@@ -1,5 +1,6 @@
 package proglog.named;
 
+import java.util.HexFormat;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CatalogueStateOrBuilder;
 
@@ -51,5 +52,10 @@ final class PartitionIds {
         }
         all.setLastId(id);
         return id;
+    }
+
+    /// Where a node keeps its replica of the partition `id`, below its data directory.
+    static String directory(long id) {
+        return "logs/" + HexFormat.of().toHexDigits(id);
     }
 }

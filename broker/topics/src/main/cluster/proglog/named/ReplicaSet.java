@@ -22,6 +22,12 @@ import proglog.named.v1.NodeReport;
 record ReplicaSet(
         LogState partition, Function<String, Optional<NodeReport>> reports, String group) {
 
+    /// The problem of a voter that leaves, and so does not replace its lost files.
+    static final String LOST_FILES = "it has lost its files, and is leaving";
+
+    /// How the problem of a seed without a log begins.
+    static final String NO_FILES = "the replica has no files";
+
     private static final Comparator<CopyReport> FOREMOST =
             Comparator.<CopyReport>comparingLong(one -> one.getLeads() ? one.getTerm() : -1)
                     .thenComparingLong(CopyReport::getNext);
@@ -203,19 +209,41 @@ record ReplicaSet(
     /// @param hasMoved whether Raft knows most voters at addresses that no node has
     boolean isStranded(Predicate<String> isLost, boolean hasMoved) {
         boolean isKnown =
-                partition.getCopiesList().stream()
-                        .filter(replica ->
-                                Assignments.votes(replica)
-                                        || replica.getPhase() == Phase.PHASE_SEED)
-                        .map(CopyState::getNode)
-                        .allMatch(node ->
-                                reports.apply(node).isEmpty()
-                                        ? isLost.test(node)
-                                        : report(node).getIsOpen()
-                                                || !report(node).getProblem().isEmpty());
+                opening().isEmpty()
+                        && electors()
+                                .filter(node -> reports.apply(node).isEmpty())
+                                .allMatch(isLost);
         // A replica that has lost its files still counts in Raft's configuration.
         long members = Math.max(voters().count(), Assignments.staying(partition).size());
         long working = voters().map(CopyState::getNode).filter(this::works).count();
         return isKnown && !hasLeader() && (hasMoved || 2 * working <= members);
+    }
+
+    private Stream<String> electors() {
+        return partition.getCopiesList().stream()
+                .filter(one -> Assignments.votes(one) || one.getPhase() == Phase.PHASE_SEED)
+                .map(CopyState::getNode);
+    }
+
+    /// The nodes that are up, and are about to open a voter.
+    List<String> opening() {
+        return electors()
+                .filter(node -> reports.apply(node).isPresent())
+                .filter(node -> !report(node).getIsOpen() && report(node).getProblem().isEmpty())
+                .toList();
+    }
+
+    /// Whether the partition has no leader, and the open replicas may be too few to elect one. Any
+    /// closed replica may still count in Raft's configuration, whatever its phase is.
+    boolean needsRecovery() {
+        long closed = all().filter(one -> !one.getIsOpen()).count();
+        long open = voters().filter(one -> report(one.getNode()).getIsOpen()).count();
+        return open <= closed && !hasLeader() && opening().isEmpty();
+    }
+
+    /// Whether the replica on `node` says that its files are gone.
+    boolean hasNoFiles(String node) {
+        String problem = report(node).getProblem();
+        return problem.equals(LOST_FILES) || problem.startsWith(NO_FILES);
     }
 }

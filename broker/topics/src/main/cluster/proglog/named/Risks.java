@@ -100,9 +100,10 @@ record Risks(ReplicaSet replicas, Collection<String> nodes, Map<String, String> 
     /// The nodes whose replicas are not in sync, unless others stand in for them.
     List<String> absent() {
         List<String> inSync = replicas.inSync();
-        return replicas.missing() == 0
+        boolean allCount = replicas.needsRecovery();
+        return replicas.missing() == 0 && !allCount
                 ? List.of()
-                : holders(replica -> !Assignments.isWithdrawn(replica)).stream()
+                : holders(replica -> allCount || !Assignments.isWithdrawn(replica)).stream()
                         .filter(node -> !inSync.contains(node))
                         .toList();
     }
@@ -124,6 +125,9 @@ record Risks(ReplicaSet replicas, Collection<String> nodes, Map<String, String> 
                                     ? "move the replica with proglog log move"
                                     : "see proglog log recover");
         }
+        if (replicas.needsRecovery()) {
+            return "proglog log describe gives the cause; if that lasts, see proglog log recover";
+        }
         return absent.stream().anyMatch(this::isBroken)
                 ? "proglog log describe gives the cause"
                 : "stop no node until the replicas are in sync";
@@ -143,7 +147,7 @@ record Risks(ReplicaSet replicas, Collection<String> nodes, Map<String, String> 
     }
 
     private boolean hasMajority() {
-        return spare() >= 0;
+        return spare() >= 0 && !replicas.needsRecovery();
     }
 
     private String tolerance() {

@@ -1,6 +1,7 @@
 package proglog.named;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import proglog.named.Step.FileChange;
 import proglog.named.Step.Work;
 import proglog.named.v1.CopyState;
@@ -33,15 +34,46 @@ record FilePlan(
                 .or(() -> own.isEmpty() ? Optional.of(change(removal())) : advance(own.get()));
     }
 
+    /// Why `work` must wait, although it is [#next].
+    ///
+    /// A leader without this replica has every acknowledged record. Until there is such a leader,
+    /// corrupt files may be the only files with some record.
+    Optional<String> obstacle(Work work, BooleanSupplier isLedByAnother) {
+        return switch (work) {
+            case Step.Seed(var wanted) when !files.maySeed(own.orElseThrow()) ->
+                    Optional.of(
+                            ("%s: stop the node and copy another replica's files into %s,"
+                                            + " or go on empty with proglog log recover")
+                                    .formatted(
+                                            ReplicaSet.NO_FILES,
+                                            PartitionIds.directory(wanted.getId())));
+            case Step.OnFiles(_, var wanted, String corruption)
+                    when !corruption.isEmpty()
+                            && (isIndispensable(wanted.orElseThrow())
+                                    || !isLedByAnother.getAsBoolean()) ->
+                    Optional.of(
+                            "its files are corrupt, and no other replica is the leader: "
+                                    + corruption);
+            default -> Optional.empty();
+        };
+    }
+
+    // Without this voter, the other one has no majority to admit it again.
+    private boolean isIndispensable(LogState wanted) {
+        return Assignments.votes(own.orElseThrow())
+                && wanted.getCopiesCount() < Assignments.REPLICATION_FACTOR;
+    }
+
     private Optional<Work> advance(CopyState replica) {
         LogState wanted = partition.orElseThrow();
-        boolean isClaimed =
-                files.ticket() != 0
-                        && files.ticket() == replica.getTicket()
-                        && (files.hasLog() || files.isUnopened());
+        boolean isClaimed = files.areClaimedBy(replica);
         if (replica.getPhase() == Phase.PHASE_SEED) {
-            return Optional.of(new Step.Seed(wanted));
-        } else if (!isClaimed && !replica.getIsLeaving()) {
+            boolean hasFiles = files.hasLog() || (files.ticket() != 0 && isComplete);
+            return Optional.of(
+                    hasFiles || !replica.getMayBeEmpty()
+                            ? new Step.Seed(wanted)
+                            : change(FileChange.NEW_TICKET));
+        } else if (!isClaimed && (!replica.getIsLeaving() || isNewFounder(replica))) {
             return Optional.of(claim(wanted, replica));
         } else if (isClaimed && replica.getPhase() != Phase.PHASE_FENCED) {
             return Optional.of(open(wanted, replica));
@@ -49,8 +81,14 @@ record FilePlan(
         return Optional.empty();
     }
 
-    // Only a founder that has never had a ticket is known never to have voted. A ticket whose
-    // proposal is in doubt is proposed again, because the first proposal may still be committed.
+    // Only such a founder is known never to have voted. Raft counts it from the start, so the
+    // others may need its vote even to remove it.
+    private static boolean isNewFounder(CopyState replica) {
+        return replica.getPhase() == Phase.PHASE_FOUNDER && replica.getTicket() == 0;
+    }
+
+    // A ticket whose proposal is in doubt is proposed again, because the first proposal may still
+    // be committed.
     private Work claim(LogState wanted, CopyState replica) {
         if (files.ticket() != 0 && files.ticket() != replica.getTicket() && !files.hasLog()) {
             return isComplete

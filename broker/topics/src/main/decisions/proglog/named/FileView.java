@@ -1,6 +1,7 @@
 package proglog.named;
 
 import java.util.Optional;
+import proglog.named.v1.CopyState;
 
 /// What a step has found in the directory of a closed replica. Immutable.
 ///
@@ -21,4 +22,15 @@ record FileView(
         boolean hasConflictNote,
         boolean hasDamageNote,
         boolean hadClusterConflict,
-        Optional<FileView> aside) {}
+        Optional<FileView> aside) {
+
+    /// Whether these are the files that the catalogue means by the ticket of `replica`.
+    boolean areClaimedBy(CopyState replica) {
+        return ticket != 0 && ticket == replica.getTicket() && (hasLog || isUnopened);
+    }
+
+    /// Whether a new generation may begin with these files.
+    boolean maySeed(CopyState seed) {
+        return hasLog || seed.getMayBeEmpty();
+    }
+}

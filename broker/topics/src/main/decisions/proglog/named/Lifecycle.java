@@ -135,30 +135,24 @@ final class Lifecycle {
                 : Optional.empty();
     }
 
-    // A leader without this replica has every acknowledged record. Until there is such a leader,
-    // corrupt files may be the only files with some record.
     private Optional<Work> plan(FileView files, Optional<String> damage) {
-        Optional<Work> work =
+        FilePlan plan =
                 new FilePlan(
-                                files,
-                                view.partition(id),
-                                own(),
-                                damage,
-                                wasShared,
-                                wasOpen,
-                                birth.isComplete(files))
-                        .next();
+                        files,
+                        view.partition(id),
+                        own(),
+                        damage,
+                        wasShared,
+                        wasOpen,
+                        birth.isComplete(files));
+        Optional<Work> work = plan.next();
         if (work.isEmpty()) {
             life = new Waiting(wanted().orElseThrow());
             problem = "";
-        } else if (work.get() instanceof Step.OnFiles(_, var partition, String corruption)
-                && !corruption.isEmpty()
-                && (partition.orElseThrow().getCopiesCount() < Assignments.REPLICATION_FACTOR
-                        || !isLedByAnother())) {
-            fail("its files are corrupt, and no other replica is the leader: " + corruption);
-            return Optional.empty();
         }
-        return work;
+        Optional<String> obstacle = work.flatMap(next -> plan.obstacle(next, this::isLedByAnother));
+        obstacle.ifPresent(this::fail);
+        return work.filter(_ -> obstacle.isEmpty());
     }
 
     private void fail(String reason) {
@@ -343,7 +337,7 @@ final class Lifecycle {
 
     private Standing whileClosed(LogState partition) {
         boolean isLost = life instanceof Waiting && own().filter(Assignments::votes).isPresent();
-        String why = isLost ? "it has lost its files, and is leaving" : problem;
+        String why = isLost ? ReplicaSet.LOST_FILES : problem;
         CopyReport.Builder report = CopyReport.newBuilder().setUrgency(raised.reported());
         report.setProblem(view.shared.problem(id).orElse(why));
         return new Standing(

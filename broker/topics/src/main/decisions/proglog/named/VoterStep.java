@@ -41,6 +41,15 @@ sealed interface VoterStep {
         };
     }
 
+    /// Whether the step may still be taken. A node may have died while a removal waited, and left
+    /// too few replicas in sync.
+    default boolean isDue(
+            ReplicaSet replicas,
+            List<ClusterNode> voters,
+            Function<String, Optional<ClusterNode>> nodes) {
+        return !(this instanceof Remove) || next(replicas, voters, nodes).equals(Optional.of(this));
+    }
+
     /// The next step, if one is possible. A voter is removed only after its replacement votes.
     ///
     /// @param voters the current Raft configuration

@@ -53,8 +53,23 @@ final class Draft implements Edit.Target {
         set(partition.getName(), Optional.of(partition));
     }
 
-    void remove(LogState partition) {
-        set(partition.getName(), Optional.empty());
+    /// The partitions of the topic that begins with `first`, and of no later topic of its name.
+    List<LogState> topic(LogState first) {
+        String topic = PartitionNames.topic(first.getName());
+        if (!topic.equals(first.getName())) {
+            throw new IllegalArgumentException(
+                    "'%s' is a partition: it is configured and deleted with '%s'"
+                            .formatted(first.getName(), topic));
+        }
+        List<LogState> now = partitions(topic);
+        return !now.isEmpty() && now.getFirst().getId() == first.getId() ? now : List.of();
+    }
+
+    /// Deletes that [#topic], and returns its partitions.
+    List<LogState> delete(LogState first) {
+        List<LogState> partitions = topic(first);
+        partitions.forEach(partition -> set(partition.getName(), Optional.empty()));
+        return partitions;
     }
 
     private void set(String name, Optional<LogState> partition) {

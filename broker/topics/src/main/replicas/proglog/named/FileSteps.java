@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
-import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Recovery;
 
@@ -89,33 +88,30 @@ record FileSteps(ReplicaContext node, ReplicaFiles files) {
 
     // A ticket whose proposal is in doubt is proposed again, because it may still be committed.
     void seed(LogState partition) throws IOException {
-        if (!files.hasLog()) {
-            throw new IOException(
-                    ("the replica has no files: stop the node and copy another replica's files"
-                                    + " into logs/%s, or delete the topic")
-                            .formatted(files.directory().getFileName()));
-        }
+        require(view().maySeed(Assignments.on(partition, node.name()).orElseThrow()));
         Recovery recovery = History.begin(partition, node.config(partition));
         Optional<Long> proposed = files.ticket();
         long ticket = proposed.isPresent() ? proposed.get() : files.newTicket(partition);
+        ReplicaFiles.syncRoot(node.data());
         node.editor()
                 .edit(
                         partition,
                         now ->
-                                Assignments.with(
-                                        History.of(now).with(recovery),
-                                        node.name(),
-                                        own -> own.setTicket(ticket).setPhase(Phase.PHASE_VOTER)));
+                                Assignments.seedAsVoter(
+                                        History.of(now).with(recovery), node.name(), ticket));
+    }
+
+    // A step may have waited long since the files were inspected. Without its files a replica
+    // would join its group empty and unfenced.
+    private static void require(boolean areAsInspected) throws IOException {
+        if (!areAsInspected) {
+            throw new IOException("its files have changed since they were inspected");
+        }
     }
 
     /// Adds the replica to `open`, unless its files are corrupt.
     Step.Result open(Step.Open step, OpenReplicas open) throws IOException {
-        // The step may have waited long since the files were inspected. Without its files the
-        // replica would join its group empty and unfenced.
-        if (!files.ticket().equals(Optional.of(step.replica().getTicket()))
-                || !(files.hasLog() || files.isUnopened())) {
-            throw new IOException("its files have changed since they were inspected");
-        }
+        require(view().areClaimedBy(step.replica()));
         Replica replica;
         try {
             if (step.needsVote()) {

@@ -218,8 +218,9 @@ final class Steps {
     private void change(Consensus<?> raft, LogState partition, VoterStep change) {
         String name = partition.getName();
         if (!raft.leadership().isSelf()
-                || !partition.equals(
-                        node.editor().current(Deadline.never()).getLogsMap().get(name))) {
+                || !partition.equals(node.editor().current(Deadline.never()).getLogsMap().get(name))
+                || !change.isDue(
+                        node.reports().replicas(partition), raft.nodes(), node.reports()::node)) {
             return;
         }
         switch (change) {
@@ -240,20 +241,12 @@ final class Steps {
                 node.editor().edit(partition, change::after);
                 logger.info("{} is now a voter of partition '{}'", place.name(), name);
             }
-            // A node may have died while the step waited, and left too few replicas in sync.
-            case VoterStep.Remove _ when !isStillDue(raft, partition, change) -> {}
             case VoterStep.Remove(var leaving) -> {
                 await(raft.removeVoter(leaving));
                 node.editor().edit(partition, change::after);
                 logger.info("{} no longer has a replica of partition '{}'", leaving, name);
             }
         }
-    }
-
-    private boolean isStillDue(Consensus<?> raft, LogState partition, VoterStep change) {
-        NodeStatuses reports = node.reports();
-        return VoterStep.next(reports.replicas(partition), raft.nodes(), reports::node)
-                .equals(Optional.of(change));
     }
 
     private static void await(CompletableFuture<Void> change) {

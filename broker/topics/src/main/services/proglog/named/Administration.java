@@ -31,7 +31,6 @@ import proglog.logs.v1.RecoverLogRequest;
 import proglog.logs.v1.ResetGroupRequest;
 import proglog.logs.v1.ResetGroupResponse;
 import proglog.named.v1.CatalogueState;
-import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.PositionChange;
 import proglog.security.Authorizer;
@@ -177,35 +176,12 @@ final class Administration extends LogsGrpc.LogsImplBase {
                 LogsGrpc.getRecoverLogMethod(),
                 responses,
                 () -> {
+                    int generation = called().getGeneration();
                     var _ = node.reports().askAll();
-                    return change((_, partition) -> recovered(partition));
+                    return change((_, partition) ->
+                            new UncleanElection(node.reports().replicas(partition))
+                                    .recovered(generation));
                 });
-    }
-
-    private LogState recovered(LogState partition) {
-        if (partition.getCopiesCount() == 1
-                && partition.getGeneration() > 0
-                && partition.getCopies(0).getPhase()
-                        != CopyState.Phase.PHASE_FENCED) { // the call is retried
-            return partition;
-        }
-        List<String> left =
-                Assignments.voters(partition).stream()
-                        .filter(name -> node.reports().open(partition, name).isPresent())
-                        .toList();
-        if (left.size() != 1) {
-            throw Rejection.failedPrecondition(
-                    ("%s replicas of '%s' are up; only a partition with one replica and no leader"
-                                    + " can be recovered")
-                            .formatted(left.size(), partition.getName()));
-        }
-        if (routes.leader(partition).isPresent()) {
-            throw Rejection.failedPrecondition(
-                    ("'%s' still has a leader, so it cannot be recovered; if its other replicas"
-                                    + " have just failed, try again in a few seconds")
-                            .formatted(partition.getName()));
-        }
-        return Catalogue.seeded(partition, left.getFirst());
     }
 
     private LogInfo change(BiFunction<CatalogueState, LogState, LogState> change) {

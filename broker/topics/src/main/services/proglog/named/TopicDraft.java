@@ -101,7 +101,7 @@ final class TopicDraft implements Edit.Target {
 
     /// Returns the first partition with its new settings.
     LogState configure(LogState first, Consumer<Map<String, String>> change) {
-        List<LogState> partitions = partitions(first);
+        List<LogState> partitions = draft.topic(first);
         TopicSettings before = new TopicSettings(current(first));
         TopicSettings settings = before.changed(change, changes.usual());
         if (settings.format() > before.format()) {
@@ -119,9 +119,7 @@ final class TopicDraft implements Edit.Target {
 
     /// Returns `first`.
     LogState delete(LogState first) {
-        List<LogState> partitions = partitions(first);
-        partitions.forEach(this::requireFormatIfShared);
-        partitions.forEach(draft::remove);
+        draft.delete(first).forEach(this::requireFormatIfShared);
         return first;
     }
 
@@ -142,17 +140,5 @@ final class TopicDraft implements Edit.Target {
         return draft.find(partition.getName())
                 .filter(now -> now.getId() == partition.getId())
                 .orElseThrow(() -> Calls.unknown(partition.getName()));
-    }
-
-    // Those of the topic that begins with `first`, and of no later topic of its name.
-    private List<LogState> partitions(LogState first) {
-        String topic = PartitionNames.topic(first.getName());
-        if (!topic.equals(first.getName())) {
-            throw new IllegalArgumentException(
-                    "'%s' is a partition: it is configured and deleted with '%s'"
-                            .formatted(first.getName(), topic));
-        }
-        List<LogState> now = draft.partitions(topic);
-        return !now.isEmpty() && now.getFirst().getId() == first.getId() ? now : List.of();
     }
 }

@@ -11,7 +11,8 @@ import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 
-/// The catalogue has the ticket 7 for the replica, unless its phase is `elsewhere` or `deleted`.
+/// The catalogue has the ticket 7 for the replica, unless it is `unclaimed`, `elsewhere` or
+/// `deleted`.
 final class FilePlanTest {
 
     @ParameterizedTest
@@ -21,6 +22,11 @@ final class FilePlanTest {
         "FOUNDER, 7, unopened, Open",
         "FENCED, 7, unopened, none",
         "SEED, 0, log, Seed",
+        "SEED, 0, mayBeEmpty, NEW_TICKET",
+        "SEED, 8, unopened mayBeEmpty complete, Seed",
+        "SEED, 8, log mayBeEmpty, Seed",
+        "FOUNDER, 0, unclaimed leaving, NEW_TICKET",
+        "FOUNDER, 0, leaving, none",
         "VOTER, 0, '', NEW_TICKET",
         "VOTER, 7, '', NEW_TICKET",
         "VOTER, 8, log, NEW_TICKET",
@@ -51,8 +57,9 @@ final class FilePlanTest {
         Predicate<String> has = List.of(facts.split(" ", -1))::contains;
         LogState.Builder partition = LogState.newBuilder().setId(1);
         if (Character.isUpperCase(phase.charAt(0))) {
-            CopyState.Builder own = partition.addCopiesBuilder().setNode("a").setTicket(7);
+            CopyState.Builder own = partition.addCopiesBuilder().setNode("a");
             own.setPhase(Phase.valueOf("PHASE_" + phase)).setIsLeaving(has.test("leaving"));
+            own.setMayBeEmpty(has.test("mayBeEmpty")).setTicket(has.test("unclaimed") ? 0 : 7);
         }
         var aside = new FileView(7, true, false, false, "", false, false, false, Optional.empty());
         var files =

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import proglog.OffsetRange;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
@@ -26,6 +28,7 @@ import proglog.named.v1.Change;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
+import proglog.named.v1.Recovery;
 
 /// The core and its driver on real files.
 @Tag("seconds")
@@ -186,6 +189,18 @@ final class ReplicaLifecycleTest {
     }
 
     @Test
+    void anOnlyReplicaThatHasLostItsVoteGoesOnInALaterTerm() throws IOException {
+        seedEmpty();
+        openWithARecord();
+        long term = opened().consensus().leadership().term();
+        stop();
+        Files.delete(files.directory().resolve("vote"));
+
+        assertHasTheRecord();
+        assertThat(opened().consensus().leadership().term()).isGreaterThan(term);
+    }
+
+    @Test
     void deletesItsFilesWhenTheReplicaHasMovedAway() {
         openWithARecord();
         node.change(partition, now -> now.toBuilder().removeCopies(0).build());
@@ -241,6 +256,44 @@ final class ReplicaLifecycleTest {
 
         assertThat(node.current(partition).getRecoveries(0).getEnd()).isEqualTo(1);
         assertHasTheRecord();
+    }
+
+    private void seedEmpty() {
+        node.change(partition, now -> Catalogue.seeded(now, "a"));
+        assign(seed -> seed.setMayBeEmpty(true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no files", "a ticket", "born files", "born files that were opened"})
+    void aRecoveryFromAReplicaWithoutEntriesGoesOnEmpty(String past) throws IOException {
+        if (past.startsWith("born")) {
+            node.change(
+                    partition,
+                    now ->
+                            Assignments.born(now).toBuilder()
+                                    .addFounders(
+                                            now.getFounders(0).toBuilder()
+                                                    .setName("b")
+                                                    .setRaftAddr("127.0.0.1:0"))
+                                    .build());
+        }
+        if (past.endsWith("opened")) {
+            runUntil(() -> open().isPresent());
+            node.link.post(new NodeEvent.Held(true));
+        } else if (!past.equals("no files")) {
+            var _ = files.newTicket(node.current(partition));
+        }
+        seedEmpty();
+        node.link.post(new NodeEvent.Held(false));
+        runUntil(() -> assigned().getPhase() == Phase.PHASE_VOTER);
+
+        openWithARecord();
+
+        assertHasTheRecord();
+        Recovery recovery = node.current(partition).getRecoveries(0);
+        assertThat(recovery.getEnd()).isZero();
+        assertThat(opened().consensus().leadership().term()).isGreaterThan(recovery.getEpoch());
+        assertThat(assigned().getMayBeEmpty()).isFalse();
     }
 
     @Test

@@ -269,11 +269,11 @@ final class PartitionCommands {
     @Command(
             name = "recover",
             description =
-                    "Recovers a partition that has permanently lost all replicas but one (an"
-                            + " unclean leader election). The last replica becomes the leader,"
-                            + " and two new replicas are added. Acknowledged records that the"
-                            + " last replica lacks are lost. A majority of the cluster's nodes"
-                            + " must be up.",
+                    "Recovers a partition that has permanently lost a majority of its replicas (an"
+                        + " unclean leader election). The longest replica that is up becomes the"
+                        + " leader, even if it is empty, and two new replicas are added."
+                        + " Acknowledged records that it lacks are lost. A majority of the"
+                        + " cluster's nodes must be up.",
             footerHeading = EXAMPLES,
             footer = "  ./proglog log recover orders --yes")
     private static final class Recover extends OfOneLog {
@@ -292,11 +292,18 @@ final class PartitionCommands {
 
         @Override
         void run(Logs logs, String log) throws IOException {
+            LogInfo before = logs.describe(log);
+            boolean isEmpty = before.getLeader().isEmpty() && before.getNext() == 0;
+            String loss =
+                    isEmpty
+                            ? "no replica that works has a record, so a recovery leaves '%s' empty"
+                                    .formatted(log)
+                            : "acknowledged records that the longest replica lacks would be lost";
             if (!isConfirmed) {
-                LogTables.print(logs.describe(log), out());
-                throw new IOException(
-                        "acknowledged records that the last replica lacks would be lost;"
-                                + " confirm with --yes");
+                LogTables.print(before, out());
+                throw new IOException(loss + "; confirm with --yes");
+            } else if (isEmpty) {
+                note(loss);
             }
             LogInfo recovered =
                     change(

@@ -193,7 +193,7 @@ public record NodeFiles(Path directory) {
     }
 
     /// The same without commands and identity, for a Raft group within a cluster. The new group
-    /// begins in `term` or a later one.
+    /// begins in `term` or a later one. If `term` is positive, the node need not have an entry.
     public Held recoverInTerm(ConsensusConfig config, String clusterId, long term)
             throws IOException {
         return recover(config, clusterId, List.of(), term, ClusterIdentity.NONE);
@@ -219,7 +219,7 @@ public record NodeFiles(Path directory) {
         }
         try (RaftLog log = open(config)) {
             finishInstallation(log);
-            if (log.nextIndex() == LogEnd.START.nextIndex()) {
+            if (term == 0 && log.nextIndex() == LogEnd.START.nextIndex()) {
                 throw new IOException("%s holds no entries to recover".formatted(directory));
             }
             StableStore votes = StableStore.open(directory);
