@@ -27,14 +27,16 @@ final class Liveness {
     }
 
     /// A replica may rest without a leader, or lead without a majority, for only as long as its
-    /// node needs to notice that: a call that times out, and a look at all replicas.
+    /// node needs to notice that: a call that times out, and a look at all replicas. It may notice
+    /// nothing while its actions fail.
     void requireLeaders() {
         long now = cluster.time.now();
         Map<SimulatedRaft, Long> before = abandoned;
         abandoned = new HashMap<>();
         for (SimulatedProcess process : cluster.processes().toList()) {
             for (SimulatedRaft member : process.members.values()) {
-                if (member.isQuiescent() ? !hasLeader(member) : isCutOff(member)) {
+                if (process.node.failureOdds == 0
+                        && (member.isQuiescent() ? !hasLeader(member) : isCutOff(member))) {
                     long since = before.getOrDefault(member, now);
                     abandoned.put(member, since);
                     requireRecent(

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import proglog.named.v1.CopyState;
-import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 
 /// Causes the faults of a [Scenario]. Some of them strike at random times. The others wait for a
@@ -100,7 +98,9 @@ final class Nemesis {
                             .filter(_ -> node.isRunning())
                             .flatMap(partition -> node.member(partition.getId()))
                             .ifPresent(member -> member.fail("its disk has failed to sync"));
-            case MOVE -> operator.move(partition -> tolerates(partition, true));
+            case FAIL_ACTIONS -> failActions(node);
+            case MOVE -> operator.move();
+            case RECOVER -> anyPartition().ifPresent(operator::recover);
             case DELETE -> operator.delete();
             case CREATE -> operator.create(cluster.scenario.partitions() + random.nextInt(3));
         }
@@ -207,6 +207,15 @@ final class Nemesis {
         }
     }
 
+    private void failActions(SimulatedNode node) {
+        if (node.failureOdds == 0) {
+            node.failureOdds = cluster.anyOf(List.of(1, 2, 5, 20));
+            lasts(
+                    "one of %s actions of %s fails".formatted(node.failureOdds, node.name),
+                    () -> node.failureOdds = 0);
+        }
+    }
+
     private void fill(SimulatedNode node) {
         if (!node.disk.isFull) {
             setFull(node, true);
@@ -221,95 +230,37 @@ final class Nemesis {
     }
 
     private void loseDisk(SimulatedNode node) {
-        if (mayDestroy(node, cluster.partitions())) {
-            restart(node, "is killed, and loses its disk");
-            node.disk = new SimulatedDisk();
-            node.disk.isReplaced = true;
-        }
+        cluster.partitions().forEach(partition -> cluster.losses.add(node, partition));
+        restart(node, "is killed, and loses its disk");
+        node.disk = new SimulatedDisk();
     }
 
     private void loseFiles(SimulatedNode node) {
         LogState partition = anyPartition().orElse(LogState.getDefaultInstance());
         SimulatedDisk.Directory files = node.disk.find(partition.getId()).orElse(null);
-        if (files == null || files.log.index == 0 || !mayDestroy(node, List.of(partition))) {
+        if (files == null) {
             return;
         }
+        cluster.losses.add(node, partition);
         String killed = "is killed, and its replica of " + partition.getName();
-        // A sole replica opens without its vote, which it cannot have given to another one.
-        switch (random.nextInt(partition.getCopiesCount() > 1 ? 3 : 2)) {
+        // Without an entry, a lost vote looks like one that was never cast, except in blank files.
+        switch (random.nextInt(files.log.index == 0 && files.hasLog() ? 3 : 4)) {
             case 0 -> {
                 restart(node, killed + " is corrupt");
                 files.isCorrupt = true;
             }
-            case 2 -> {
-                restart(node, killed + " loses its vote");
-                files.loseVote();
+            case 1 -> {
+                restart(node, killed + " has noted a conflict");
+                files.hasConflictNote = true;
             }
-            default -> {
+            case 2 -> {
                 restart(node, killed + " loses its log");
                 files.loseLog();
             }
+            default -> {
+                restart(node, killed + " loses its vote");
+                files.loseVote();
+            }
         }
-    }
-
-    private boolean mayDestroy(SimulatedNode node, List<LogState> partitions) {
-        List<String> atRisk =
-                partitions.stream()
-                        .filter(partition ->
-                                Assignments.on(partition, node.name).isPresent()
-                                        && !tolerates(partition, false))
-                        .map(Assignments::group)
-                        .toList();
-        if (cluster.scenario.isReckless()) {
-            cluster.beyondRepair.addAll(atRisk);
-        }
-        return atRisk.isEmpty() || cluster.scenario.isReckless();
-    }
-
-    // Whether at least three voters, and all that Raft counts, have or will have their files.
-    private boolean tolerates(LogState partition, boolean needsFiles) {
-        LogEntry committed = cluster.safety.committed(Assignments.group(partition));
-        int voters = committed.index == 0 ? cluster.founders(partition) : committed.members();
-        int able = cluster.set(intact(partition));
-        for (CopyState replica : partition.getCopiesList()) {
-            boolean isToCome =
-                    replica.getPhase() == Phase.PHASE_FOUNDER
-                            && replica.getTicket() == 0
-                            && !replica.getIsLeaving()
-                            && !needsFiles
-                            && cluster.scenario.replaceAfter().toMinutes() > 0
-                            && !cluster.nodes.get(cluster.index(replica.getNode())).disk.isReplaced;
-            able |= isToCome ? 1 << cluster.index(replica.getNode()) : 0;
-        }
-        return Integer.bitCount(voters) >= 3 && (voters & ~able) == 0;
-    }
-
-    /// The nodes from whose files `partition` can be recovered.
-    List<String> seeds(LogState partition) {
-        return intact(partition).stream()
-                .filter(name ->
-                        cluster.nodes
-                                .get(cluster.index(name))
-                                .disk
-                                .view(partition.getId())
-                                .hasLog())
-                .toList();
-    }
-
-    // The nodes whose replica of `partition` votes, and has the files that the catalogue means.
-    private List<String> intact(LogState partition) {
-        return partition.getCopiesList().stream()
-                .filter(Assignments::votes)
-                .filter(replica ->
-                        cluster.nodes
-                                .get(cluster.index(replica.getNode()))
-                                .disk
-                                .find(partition.getId())
-                                .filter(files -> files.ticket == replica.getTicket())
-                                .filter(files -> files.hasStore)
-                                .filter(files -> !files.isCorrupt && !files.lacksVote)
-                                .isPresent())
-                .map(CopyState::getNode)
-                .toList();
     }
 }

@@ -5,15 +5,16 @@ import static proglog.named.Timeline.SECOND;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import proglog.consensus.ClusterNode;
+import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
 
 /// What clients and operators ask of the cluster. Their changes of the catalogue go through any
@@ -69,45 +70,69 @@ final class Operator {
         return partition.build();
     }
 
-    /// Deletes some partitions.
-    void delete() {
-        List<LogState> chosen = some();
-        edit(_ ->
-                draft ->
-                        chosen.forEach(one ->
-                                draft.find(one.getName())
-                                        .filter(now -> now.getId() == one.getId())
-                                        .ifPresent(draft::delete)));
+    // The service decides by the catalogue of the moment, and again if it repeats its proposal.
+    private void ask(LogState partition, BiConsumer<Placement, LogState> command) {
+        ask(partition, command, _ -> {});
     }
 
-    /// Moves a replica of some partitions, which may redirect or cancel a move.
-    void move(Predicate<LogState> isSafe) {
-        List<LogState> chosen = some();
-        edit(through -> {
-            Placement placement = cluster.placement(through, through.catalogue().all());
-            Map<LogState, LogState> moves = new LinkedHashMap<>();
-            chosen.forEach(one -> moves.put(one, moved(placement, one)));
-            return draft ->
-                    moves.forEach((was, now) -> {
-                        if (draft.find(was.getName()).equals(Optional.of(was))
-                                && isSafe.test(was)) {
-                            draft.put(now);
-                        }
-                    });
+    private void ask(
+            LogState partition,
+            BiConsumer<Placement, LogState> command,
+            Consumer<String> rejected) {
+        Function<Placement, CatalogueState> decide =
+                placement -> {
+                    try {
+                        placement
+                                .draft()
+                                .find(partition.getName())
+                                .filter(now -> now.getId() == partition.getId())
+                                .ifPresent(now -> command.accept(placement, now));
+                    } catch (IllegalArgumentException | StatusRuntimeException why) {
+                        cluster.story.tell(
+                                partition.getId(), () -> "rejected: " + why.getMessage());
+                        rejected.accept(String.valueOf(why.getMessage()));
+                    }
+                    return placement.all();
+                };
+        edit(through -> draft -> draft.decide(through, decide));
+    }
+
+    /// Deletes some partitions.
+    void delete() {
+        some().forEach(one -> ask(one, (placement, now) -> placement.draft().delete(now)));
+    }
+
+    /// Moves replicas of some partitions by any of the commands, which may redirect or cancel a
+    /// move.
+    void move() {
+        some().forEach(one -> {
+            BiFunction<Placement, LogState, LogState> move = anyMove(one);
+            ask(one, (placement, now) -> placement.with(move.apply(placement, now)));
         });
     }
 
-    private LogState moved(Placement placement, LogState partition) {
+    private BiFunction<Placement, LogState, LogState> anyMove(LogState partition) {
         String from = cluster.anyOf(partition.getCopiesList()).getNode();
         String to = random.nextBoolean() ? "" : cluster.anyOf(cluster.nodes).name;
-        try {
-            LogState moved = placement.moved(partition, from, to);
-            boolean awaitsSync = random.nextBoolean();
-            return Assignments.with(
-                    moved, from, own -> own.setAwaitsSync(awaitsSync && own.getIsLeaving()));
-        } catch (IllegalArgumentException | StatusRuntimeException _) {
-            return partition; // the operator has read why that is impossible
-        }
+        List<String> chosen = new ArrayList<>(cluster.names(-1));
+        Collections.shuffle(chosen, random);
+        var assignment =
+                new ExplicitAssignment(
+                        chosen.stream().limit(Assignments.REPLICATION_FACTOR).toList());
+        return switch (random.nextInt(7)) {
+            case 0, 1 -> (placement, now) -> assignment.reassigned(now, placement);
+            case 2 -> (placement, now) -> ExplicitAssignment.before(now).reassigned(now, placement);
+            case 3 ->
+                    (placement, now) ->
+                            Cancellation.undone(placement).getLogsOrThrow(now.getName());
+            case 4 -> // as a rebalance does
+                    (placement, now) ->
+                            Assignments.with(
+                                    placement.moved(now, from, to),
+                                    from,
+                                    own -> own.setAwaitsSync(own.getIsLeaving()));
+            default -> (placement, now) -> placement.moved(now, from, to);
+        };
     }
 
     private List<LogState> some() {
@@ -116,22 +141,49 @@ final class Operator {
         return all.subList(0, Math.min(all.size(), 1 + random.nextInt(1 + all.size() / 4)));
     }
 
-    /// Recovers `partition` from one of the `intact` nodes, or deletes it if there is none.
-    void recover(LogState partition, Function<LogState, List<String>> intact) {
-        edit(_ ->
-                draft ->
-                        draft.find(partition.getName())
-                                .filter(now ->
-                                        Assignments.group(now).equals(Assignments.group(partition)))
-                                .ifPresent(now ->
-                                        intact.apply(now).stream()
-                                                .findFirst()
-                                                .ifPresentOrElse(
-                                                        node ->
-                                                                draft.put(
-                                                                        Catalogue.seeded(
-                                                                                now, node)),
-                                                        () -> draft.delete(now))));
+    /// Runs `log recover`, whether or not the partition needs it.
+    void recover(LogState partition) {
+        ask(partition, recovery(partition));
+    }
+
+    private static BiConsumer<Placement, LogState> recovery(LogState seen) {
+        return (placement, now) ->
+                placement.with(
+                        new UncleanElection(new ReplicaSet(now, placement.reports()))
+                                .recovered(seen.getGeneration()));
+    }
+
+    /// Reads the description of `partition`, and does what the product advises, but nothing else.
+    void followAdvice(LogState partition) {
+        SimulatedReports reports = cluster.anyOf(cluster.processes().toList()).reports;
+        List<String> members = reports.members().stream().map(ClusterNode::name).toList();
+        Risks risks = new Risks(new ReplicaSet(partition, reports::of), members, Map.of());
+        if (risks.all().values().stream().anyMatch(risk -> risk.contains("log recover"))) {
+            ask(partition, recovery(partition), why -> moveFilesAway(partition, why));
+        }
+    }
+
+    private void moveFilesAway(LogState partition, String advice) {
+        for (SimulatedNode node : cluster.nodes) {
+            boolean isCorrupt =
+                    node.disk
+                            .find(partition.getId())
+                            .filter(files ->
+                                    files.isCorrupt || files.hasConflictNote || files.lacksVote)
+                            .isPresent();
+            if (isCorrupt
+                    && advice.matches(".* on %s .* move its directory .*".formatted(node.name))) {
+                cluster.time.after(
+                        0,
+                        () -> {
+                            node.kill();
+                            node.disk
+                                    .find(partition.getId())
+                                    .ifPresent(_ -> node.disk.keep(partition.getId()));
+                            node.start();
+                        });
+            }
+        }
     }
 
     /// Appends to the partitions that are in use, until [#stopAppending].

@@ -18,10 +18,7 @@ import javax.tools.ToolProvider;
 enum PlantedFault {
     /// Commit 15abaa42 has fixed it.
     A_TICKET_COUNTS_WITHOUT_ITS_LOG(
-            "FilePlan",
-            "&& (files.hasLog() || files.isUnopened())",
-            "",
-            "opens as a voter without"),
+            "FileView", "&& (hasLog || isUnopened)", "", "opens as a voter without"),
     /// Commit 3bfe7471 has fixed it.
     A_LEADER_THAT_IS_CUT_OFF_WAITS_FOR_RAFTS_TIMER(
             "OpenReplica", "view.now >= quorumNanos", "false", "although it is cut off"),
@@ -57,7 +54,13 @@ enum PlantedFault {
             "private boolean hasListed;",
             "private boolean hasListed = true;",
             "keeps the files"),
-
+    A_FAILED_MEMBER_STAYS_OPEN(
+            "NodeCore", "one -> one.breakDown(why)", "Lifecycle::touch", "is not whole"),
+    A_FAILED_CLOSE_COUNTS_AS_DONE(
+            "Lifecycle", "fail(reason); breakDown(reason);", "fail(reason);", "on an open replica"),
+    A_FOUNDER_THAT_LEAVES_NEVER_CLAIMS("FilePlan", "|| isNewFounder(replica)", "", "has no leader"),
+    A_SEED_WITHOUT_ENTRIES_WAITS_FOR_FILES(
+            "FileView", "|| seed.getMayBeEmpty()", "", "has no leader"),
     A_RECOVERED_NODE_GETS_NO_LEADERSHIP_BACK(
             "NodeCore", "touch(agenda.standIns);", "", "in place of the preferred leader");
 

@@ -7,14 +7,13 @@ import java.util.SplittableRandom;
 
 /// The cluster and the troubles of one run.
 ///
-/// @param oldNodes how many nodes begin with the last release
+/// @param oldNodes how many nodes begin with an earlier format
 /// @param cores the CPU time of each node in a second
 /// @param inUse how many partitions get appends
 /// @param appendsPerSecond to all of those together
 /// @param troubles of which each fault is one
 /// @param outage how long each fault lasts at least
 /// @param isSettledFirst whether the faults wait until the partitions rest, or meet their creation
-/// @param isReckless whether faults destroy replicas even if a partition then has no majority
 record Scenario(
         long seed,
         int nodes,
@@ -27,7 +26,6 @@ record Scenario(
         int faults,
         Duration outage,
         boolean isSettledFirst,
-        boolean isReckless,
         Duration replaceAfter) {
 
     /// A kind of fault. [Nemesis] has their effects.
@@ -44,7 +42,9 @@ record Scenario(
         LOSE_FILES,
         FILL_DISK,
         FAIL_REPLICA,
+        FAIL_ACTIONS,
         MOVE,
+        RECOVER,
         DELETE,
         CREATE,
         UPGRADE
@@ -86,7 +86,6 @@ record Scenario(
                 random.nextInt(1, 9),
                 Duration.ofSeconds(isHuge ? 30 : random.nextInt(8) == 0 ? 12 : 0),
                 random.nextInt(3) == 0,
-                random.nextInt(6) == 0,
                 Duration.ofSeconds(random.nextBoolean() ? 5 : 300));
     }
 
@@ -105,7 +104,6 @@ record Scenario(
                 1,
                 Duration.ofSeconds(30),
                 true,
-                false,
                 Duration.ofMinutes(5));
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
@@ -53,7 +54,17 @@ final class SimulatedCatalogue {
                     .ifPresent(this::put);
         }
 
-        void delete(LogState partition) {
+        /// Takes over what `decide` makes of the catalogue so far, by the reports of `through`.
+        void decide(SimulatedProcess through, Function<Placement, CatalogueState> decide) {
+            CatalogueState before = all.build();
+            CatalogueState after = decide.apply(cluster.placement(through, before));
+            after.getLogsMap().values().forEach(this::put);
+            before.getLogsMap().values().stream()
+                    .filter(partition -> !after.containsLogs(partition.getName()))
+                    .forEach(this::delete);
+        }
+
+        private void delete(LogState partition) {
             cluster.story.tell(
                     partition.getId(), () -> "catalogue: deletes " + partition.getName());
             all.removeLogs(partition.getName());
@@ -87,7 +98,7 @@ final class SimulatedCatalogue {
         CatalogueState empty =
                 CatalogueState.newBuilder()
                         .setOrigin(ORIGIN)
-                        .setFormat(SimulatedNode.LAST_RELEASE)
+                        .setFormat(SimulatedNode.EARLIER_FORMAT)
                         .build();
         history.add(new Version(0, empty, (1 << nodes) - 1));
         cluster.time.every(SECOND / 4, this::beat);

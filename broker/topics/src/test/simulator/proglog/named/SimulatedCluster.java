@@ -3,12 +3,10 @@ package proglog.named;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
@@ -29,12 +27,13 @@ final class SimulatedCluster {
     final SimulatedNetwork network;
     final SimulatedCatalogue catalogue;
     final Safety safety = new Safety(this);
-
-    /// The Raft groups from which faults may have taken more than Raft tolerates.
-    final Set<String> beyondRepair = new HashSet<>();
+    final Losses losses = new Losses(this);
 
     /// The CPU time of each node in a second. Nothing takes any away before the faults.
     double cores = 2;
+
+    /// Whether a replica that rests may have an alarm, which wakes it again.
+    boolean hasAlarms;
 
     private final Map<Integer, List<ClusterNode>> addresses = new HashMap<>();
     private final Map<Long, String> names = new HashMap<>(); // of all partitions ever, by id
@@ -54,7 +53,7 @@ final class SimulatedCluster {
             boolean isOld = index < scenario.oldNodes();
             nodes.add(
                     new SimulatedNode(
-                            this, index, isOld ? SimulatedNode.LAST_RELEASE : ClusterFormat.OWN));
+                            this, index, isOld ? SimulatedNode.EARLIER_FORMAT : ClusterFormat.OWN));
         }
     }
 
@@ -81,7 +80,7 @@ final class SimulatedCluster {
     }
 
     boolean hasLostMajority(long id) {
-        return partition(id).map(Assignments::group).filter(beyondRepair::contains).isPresent();
+        return partition(id).filter(losses::mayNeedOperator).isPresent();
     }
 
     /// The leader of `partition` in the highest term, even if it is paused or cut off.

@@ -1,8 +1,10 @@
 package proglog.named;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,9 +21,10 @@ final class SimulatedDisk {
         long ticket;
         boolean hasStore; // of a log, which may be blank
         boolean hasOwner; // a founder of a born partition writes none
-
+        boolean wasOpen;
         boolean hasLostState; // which no code but the checks may know
         boolean isCorrupt;
+        boolean hasConflictNote;
         boolean lacksVote; // the file
         String group = "";
         long term;
@@ -30,11 +33,25 @@ final class SimulatedDisk {
 
         /// Creates the blank files of a new replica, unless it has some.
         void complete(boolean isBorn) {
-            if (!hasStore && isBorn && term == 0) {
+            if (isBorn && !hasLog() && term == 0) {
+                lacksVote = false;
                 term = 1;
                 vote = SPENT;
             }
             hasStore = true;
+        }
+
+        /// Makes `node` the only voter of the new `seeded`, in a term of at least `seconds`.
+        void seed(String seeded, int node, long seconds) {
+            group = seeded;
+            hasStore = true;
+            hasOwner = true;
+            hasConflictNote = false;
+            hasLostState = false;
+            lacksVote = false;
+            term = Math.max(Math.max(term, log.term) + 1, seconds);
+            vote = node;
+            log = log.thenVoters(term, 1 << node).thenVoters(term, 1 << node);
         }
 
         boolean hasLog() {
@@ -42,13 +59,13 @@ final class SimulatedDisk {
         }
 
         void loseLog() {
-            hasLostState = true;
+            hasLostState = wasOpen;
             hasStore = false;
             log = LogEntry.NONE;
         }
 
         void loseVote() {
-            hasLostState = true;
+            hasLostState = wasOpen;
             lacksVote = true;
             term = 0;
             vote = NO_VOTE;
@@ -58,10 +75,10 @@ final class SimulatedDisk {
             return new FileView(
                     ticket,
                     hasLog(),
-                    hasStore && !hasLog(),
+                    hasStore && !hasLog() && !lacksVote,
                     false,
                     group,
-                    false,
+                    hasConflictNote,
                     false,
                     false,
                     aside);
@@ -70,14 +87,12 @@ final class SimulatedDisk {
 
     private final Map<Long, Directory> replicas = new HashMap<>();
     private final Map<Long, Directory> aside = new HashMap<>();
+    private final List<LogEntry> kept = new ArrayList<>(); // until an operator deletes them
 
     /// The index of the last change of the catalogue in the node's default log.
     int catalogueIndex;
 
     boolean isFull;
-
-    /// Whether it replaces a lost one, whose claims may still be on their way.
-    boolean isReplaced;
 
     Optional<Directory> find(long id) {
         return Optional.ofNullable(replicas.get(id));
@@ -95,6 +110,10 @@ final class SimulatedDisk {
         }
     }
 
+    void keep(long id) {
+        kept.add(Objects.requireNonNull(replicas.remove(id)).log);
+    }
+
     void delete(long id) {
         replicas.remove(id);
     }
@@ -106,7 +125,8 @@ final class SimulatedDisk {
     /// Whether a log of the partition `id` has `entry`, even if it was set aside.
     boolean has(long id, LogEntry entry) {
         return Stream.of(replicas.get(id), aside.get(id))
-                .anyMatch(files -> files != null && files.log.contains(entry));
+                        .anyMatch(files -> files != null && files.log.contains(entry))
+                || kept.stream().anyMatch(log -> log.contains(entry));
     }
 
     FileView view(long id) {

@@ -7,8 +7,8 @@ import proglog.consensus.ClusterNode;
 /// A machine: its disk, and the process that runs on it, if one does.
 final class SimulatedNode {
 
-    /// The [ClusterFormat] of the last release.
-    static final int LAST_RELEASE = 7;
+    /// The last [ClusterFormat] without births.
+    static final int EARLIER_FORMAT = 7;
 
     final int index;
     final String name;
@@ -16,6 +16,7 @@ final class SimulatedNode {
 
     SimulatedDisk disk = new SimulatedDisk();
     int format; // of the next process
+    int failureOdds; // one of so many actions fails; 0 for none
 
     private final SimulatedCluster cluster;
     private @Nullable SimulatedProcess process;
@@ -35,6 +36,11 @@ final class SimulatedNode {
     /// Whether it has a process that is not paused.
     boolean isRunning() {
         return process != null && process.cpu.isRunning();
+    }
+
+    /// Whether the next part of an action fails.
+    boolean fails() {
+        return failureOdds > 0 && cluster.random.nextInt(failureOdds) == 0;
     }
 
     Optional<SimulatedRaft> member(long id) {

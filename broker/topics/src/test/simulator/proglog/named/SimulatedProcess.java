@@ -86,6 +86,10 @@ final class SimulatedProcess {
         return Optional.ofNullable(members.get(id));
     }
 
+    private Optional<SimulatedRaft> inService(long id) {
+        return member(id).filter(one -> !one.isOver());
+    }
+
     PeerTimes peer(int other) {
         return peers[other];
     }
@@ -193,8 +197,32 @@ final class SimulatedProcess {
     private void handle(NodeEvent event) {
         debt += CpuBudget.EVENT;
         for (NodeAction action : core.handle(cluster.time.now(), event)) {
-            act(action);
+            if (action instanceof NodeAction.Report(var bug)) {
+                requirePlanted(bug);
+            } else if (node.fails()) {
+                cluster.story.tellBriefly(
+                        () -> name + " fails " + action.getClass().getSimpleName());
+                action.failed("the action has thrown").ifPresent(this::handle);
+            } else {
+                act(action);
+            }
         }
+    }
+
+    private void requirePlanted(Throwable bug) {
+        if (!(bug instanceof ArithmeticException) || node.failureOdds == 0) {
+            throw new IllegalStateException("the core has thrown", bug);
+        }
+    }
+
+    // Retention and compaction have alarms. The core throws at one that no long can hold.
+    private Optional<Duration> alarm() {
+        if (node.fails()) {
+            return Optional.of(Duration.ofSeconds(Long.MIN_VALUE));
+        }
+        return cluster.random.nextInt(8) == 0 && cluster.hasAlarms
+                ? Optional.of(Duration.ofMillis(cluster.random.nextLong(-1000, 10_000)))
+                : Optional.empty();
     }
 
     private void act(NodeAction action) {
@@ -202,19 +230,18 @@ final class SimulatedProcess {
             case Step step -> steps.begin(step);
             case NodeAction.Observe(var partition) -> {
                 debt += CpuBudget.LOOK;
-                member(partition.getId())
+                inService(partition.getId())
                         .ifPresent(one -> handle(new NodeEvent.Observed(one.id, one.view())));
             }
             case NodeAction.Quiesce(long id, var idle) ->
-                    member(id)
+                    inService(id)
                             .map(one -> one.quiesce(idle.toNanos()))
-                            .ifPresent(rests ->
-                                    handle(new NodeEvent.Quiesced(id, rests, Optional.empty())));
-            case NodeAction.Wake(long id) -> member(id).ifPresent(SimulatedRaft::wake);
+                            .ifPresent(rests -> handle(new NodeEvent.Quiesced(id, rests, alarm())));
+            case NodeAction.Wake(long id) -> inService(id).ifPresent(SimulatedRaft::wake);
             case NodeAction.Publish(long id, var published) -> reports.publish(id, published);
             case NodeAction.Warn(long id, var problem) ->
                     cluster.story.tell(id, () -> name + " warns: " + problem);
-            case NodeAction.Report(var bug) -> throw new IllegalStateException(bug);
+            case NodeAction.Report _ -> {}
             case NodeAction.Poll _ -> reports.poll();
             case NodeAction.Announce _ -> reports.announce();
         }

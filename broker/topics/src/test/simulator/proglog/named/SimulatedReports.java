@@ -88,6 +88,10 @@ final class SimulatedReports {
         return cluster.members(members);
     }
 
+    Optional<ClusterNode> node(String name) {
+        return members().stream().filter(node -> node.name().equals(name)).findAny();
+    }
+
     /// The last report of the node `name`; empty if it is down.
     Optional<NodeReport> of(String name) {
         return of(others[cluster.index(name)]);

@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import proglog.named.v1.CatalogueState;
-import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 
@@ -90,8 +89,11 @@ final class SimulatedSteps {
             }
         }
 
-        private void end(Step.Result result) {
+        // A step may fail after all of its effect, but an opening that fails closes the replica.
+        private void end(Step.Result own) {
             if (!hasEnded) {
+                boolean fails = !(step.work() instanceof Step.Open) && process.node.fails();
+                Step.Result result = fails ? new Step.Failed("it has thrown at its end") : own;
                 hasEnded = true;
                 inFlight.remove(List.of(step.lane(), id));
                 if (result instanceof Step.Failed(String reason)) {
@@ -123,9 +125,9 @@ final class SimulatedSteps {
         }
 
         private boolean cannotWrite() {
-            boolean fails = disk.isFull && cluster.random.nextBoolean();
+            boolean fails = (disk.isFull && cluster.random.nextBoolean()) || process.node.fails();
             if (fails) {
-                fail("no space is left on the disk");
+                fail("the disk has rejected a write");
             }
             return fails;
         }
@@ -156,12 +158,13 @@ final class SimulatedSteps {
             switch (change) {
                 case NONE, COMPLETE -> {}
                 case NEW_TICKET, SET_ASIDE_CORRUPT, SET_ASIDE_FORMER -> disk.setAside(id);
+                case KEEP_LAST -> disk.keep(id);
                 case DELETE -> disk.delete(id);
                 case DELETE_ALL -> {
                     disk.delete(id);
                     disk.deleteAside(id);
                 }
-                default -> throw new Violation(id, change + " without a conflict or a shared id");
+                default -> throw new Violation(id, change + " without a shared id");
             }
         }
 
@@ -182,21 +185,25 @@ final class SimulatedSteps {
         private void seed(LogState partition) {
             requireClosed();
             SimulatedDisk.Directory files = disk.create(id);
-            String group = Assignments.group(partition);
-            if (!files.group.equals(group)) {
-                int self = 1 << process.index;
-                files.group = group;
-                files.term++;
-                files.vote = SimulatedDisk.NO_VOTE;
-                files.log = files.log.thenVoters(files.term, self).thenVoters(files.term, self);
+            if (!disk.view(id).maySeed(Assignments.on(partition, process.name).orElseThrow())) {
+                fail("its files have changed since they were inspected");
+            } else if (files.isCorrupt) {
+                fail("the simulator has corrupted it");
+            } else if (!cannotWrite()) {
+                files.seed(
+                        Assignments.group(partition), process.index, cluster.time.now() / SECOND);
+                files.ticket = files.ticket == 0 ? cluster.nextNumber() : files.ticket;
+                long ticket = files.ticket;
+                edit(partition, now -> Assignments.seedAsVoter(now, process.name, ticket));
             }
-            Consumer<CopyState.Builder> seeded =
-                    own -> own.setTicket(files.ticket).setPhase(Phase.PHASE_VOTER);
-            edit(partition, now -> Assignments.with(now, process.name, seeded));
         }
 
         private void open(Step.Open open) {
             requireClosed();
+            if (!disk.view(id).areClaimedBy(open.replica())) {
+                fail("its files have changed since they were inspected");
+                return;
+            }
             SimulatedDisk.Directory files = disk.create(id);
             if (files.isCorrupt || (open.needsVote() && files.lacksVote && files.log.index > 0)) {
                 end(new Step.Corrupt(disk.view(id), "the simulator has corrupted it"));
@@ -205,7 +212,14 @@ final class SimulatedSteps {
                 if (files.log.index == 0) {
                     files.log = LogEntry.founding(founds ? cluster.founders(open.partition()) : 0);
                 }
+                if (files.lacksVote
+                        && !open.needsVote()) { // it has had no other replica to vote for
+                    files.hasLostState = false;
+                    files.term = files.log.term;
+                    files.vote = process.index;
+                }
                 files.hasStore = true;
+                files.wasOpen = true;
                 files.hasOwner |= !founds || !Assignments.isBorn(open.partition());
                 files.group = Assignments.group(open.partition());
                 SimulatedRaft raft = new SimulatedRaft(process, open.partition(), files);
@@ -295,7 +309,11 @@ final class SimulatedSteps {
             }
             current(() -> {
                 Map<String, LogState> all = process.catalogue().all().getLogsMap();
-                if (partition.equals(all.get(partition.getName()))) {
+                if (partition.equals(all.get(partition.getName()))
+                        && change.isDue(
+                                new ReplicaSet(partition, process.reports::of),
+                                cluster.members(raft.last().voters),
+                                process.reports::node)) {
                     change(raft, change, () -> edit(partition, change::after));
                 } else {
                     end(DONE);

@@ -4,9 +4,7 @@ import static proglog.named.Timeline.MILLISECOND;
 import static proglog.named.Timeline.SECOND;
 
 import com.google.common.base.Throwables;
-import java.util.List;
 import java.util.Optional;
-import proglog.named.v1.LogState;
 
 /// One run: the partitions are created, the faults strike, and the cluster has to become whole
 /// again. The scenario decides everything, so the same seed is the same run.
@@ -91,12 +89,14 @@ final class Simulation {
             }
         }
         cluster.cores = cluster.scenario.cores();
+        cluster.hasAlarms = true;
         operator.append();
         cluster.time.advance(nemesis.begin());
         nemesis.end();
         cluster.story.tell(Story.CLUSTER, () -> "the faults have ended");
         Outcome outcome = await(false);
         operator.stopAppending();
+        cluster.hasAlarms = false;
         var _ = await(true);
         return outcome;
     }
@@ -110,7 +110,10 @@ final class Simulation {
             cluster.time.advance(period);
             long nanos = cluster.time.now() - began;
             long steps = cluster.steps() - stepsBefore;
-            Violation flaw = recoverLost().or(() -> liveness.flaw(mustRest)).orElse(null);
+            cluster.partitions().stream()
+                    .filter(cluster.losses::mayNeedOperator)
+                    .forEach(operator::followAdvice);
+            Violation flaw = liveness.flaw(mustRest).orElse(null);
             if (flaw == null) {
                 return new Outcome(nanos, steps, Optional.empty());
             } else if (nanos > allowedNanos || steps > allowedSteps) {
@@ -120,20 +123,5 @@ final class Simulation {
                                 .formatted(nanos / SECOND, steps, flaw.getMessage()));
             }
         }
-    }
-
-    // The operator recovers each partition that may have lost its majority.
-    private Optional<Violation> recoverLost() {
-        List<LogState> lost =
-                cluster.beyondRepair.isEmpty()
-                        ? List.of()
-                        : cluster.partitions().stream()
-                                .filter(one ->
-                                        cluster.beyondRepair.contains(Assignments.group(one)))
-                                .toList();
-        lost.forEach(partition -> operator.recover(partition, nemesis::seeds));
-        return lost.stream()
-                .findFirst()
-                .map(one -> new Violation(one.getId(), "it is not recovered"));
     }
 }
