@@ -59,12 +59,18 @@ final class PartitionNames {
     }
 
     static void require(String name) {
-        if (!isTopic(topic(name)) && !name.equals(GROUPS)) {
-            throw new IllegalArgumentException(
-                    ("'%s' is not a valid topic name: use 1 to 249 letters, digits, dots, hyphens"
-                                    + " and underscores")
-                            .formatted(LogText.of(name)));
+        if (isTopic(topic(name)) || name.equals(GROUPS)) {
+            return;
         }
+        int colon = name.indexOf(':');
+        if (colon > 0 && isTopic(name.substring(0, colon))) {
+            throw new IllegalArgumentException(
+                    "'%s' names no partition: partition 0 is called just '%2$s', and the next ones '%2$s:1', '%2$s:2', and so on"
+                            .formatted(LogText.of(name), name.substring(0, colon)));
+        }
+        throw new IllegalArgumentException(
+                "'%s' is not a valid topic name: use 1 to 249 letters, digits, dots, hyphens and underscores"
+                        .formatted(LogText.of(name)));
     }
 
     /// Rejects the name of a new `topic` if Kafka reserves it. A stored topic may have such a name.

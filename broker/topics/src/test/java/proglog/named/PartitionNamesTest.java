@@ -29,6 +29,13 @@ final class PartitionNamesTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"orders:0", "orders:01", "orders:first"})
+    void saysWhatThePartitionsAreCalled(String name) {
+        assertThatThrownBy(() -> PartitionNames.require(name))
+                .hasMessageContainingAll("partition 0 is called just 'orders'", "'orders:1'");
+    }
+
     @Test
     void findsThePartitionsOfATopicUpToTheFirstGap() {
         LogState partition = LogState.getDefaultInstance();

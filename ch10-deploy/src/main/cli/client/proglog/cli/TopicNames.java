@@ -47,10 +47,11 @@ class TopicNames {
         if (Topics.isName(name)) {
             return;
         }
+        String topic = name.replaceFirst(":\\d+$", "");
         throw new IllegalArgumentException(
-                Topics.isName(Topics.ofLog(name))
+                Topics.isName(topic)
                         ? "'%s' is one partition of the topic '%s': name the topic, or use ./proglog log"
-                                .formatted(name, Topics.ofLog(name))
+                                .formatted(name, topic)
                         : "'%s' is not a valid topic name: use 1 to 249 letters, digits, dots, hyphens and underscores"
                                 .formatted(name));
     }
