@@ -87,6 +87,7 @@ final class LogTablesTest {
                     """
                     delete         | 1024 | 5400000  | records up to 1 KiB, and for 1h30m
                     compact        | 1023 | 0        | the latest record of each key
+                    ''             | 1023 | 0        | all records
                     compact,delete | 0    | 0        | the latest record of each key
                     compact,delete | 1023 | 86400000 | the latest record of each key, up to 1023 B, and for 1d
                     """)

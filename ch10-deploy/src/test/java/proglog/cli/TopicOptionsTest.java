@@ -62,6 +62,30 @@ final class TopicOptionsTest {
             delimiter = '|',
             textBlock =
                     """
+                    topic create new -c cleanup.policy=compact --retain-bytes 1GiB        | true
+                    log create new -c cleanup.policy=compact -c retention.ms=5            | true
+                    topic configure prices --retain-bytes 1GiB                            | true
+                    topic configure prices --set retention.bytes=5                        | true
+                    log configure prices --retain-age 1d                                  | true
+                    topic configure other --set cleanup.policy= --retain-age 1d           | true
+                    topic configure prices --retain-bytes 0 --set retention.ms=-1         | false
+                    topic configure prices --retain-age 1d -c cleanup.policy=compact,delete | false
+                    topic create new -c cleanup.policy=compact                            | false
+                    topic create new --retain-bytes 1GiB                                  | false
+                    """)
+    void warnsOfALimitThatThePolicyIgnores(String command, boolean warns) {
+        node.add("prices").change("prices", log -> log.putSettings("cleanup.policy", "compact"));
+
+        assertThat(node.rows(0, command))
+                .filteredOn(row -> row.contains("ignores its limits of size and age"))
+                .hasSize(warns ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
                     list                      | orders other
                     list other --topic orders | other orders
                     list --regex or.*         | orders
@@ -78,6 +102,7 @@ final class TopicOptionsTest {
         "create, name at least one topic",
         "create orders, there is a topic 'orders' already",
         "create orders:2, is one partition of the topic 'orders'",
+        "describe orders:0, is one partition of the topic 'orders'",
         "create a --add-config b, --add-config needs name=value",
         "create a --retain-bytes 1X, --retain-bytes must be a number of bytes",
         "configure other, say what to change",

@@ -165,12 +165,12 @@ final class LogTables {
             limits.add("for " + time(Duration.ofMillis(log.getRetention().getAgeMillis())));
         }
         String policy = log.getSettingsOrDefault("cleanup.policy", "delete");
+        boolean expires = policy.contains("delete") && !limits.isEmpty();
         if (policy.contains("compact")) {
-            boolean expires = policy.contains("delete") && !limits.isEmpty();
             return "the latest record of each key"
                     + (expires ? ", " + String.join(", and ", limits) : "");
         }
-        return limits.isEmpty() ? "all records" : "records " + String.join(", and ", limits);
+        return expires ? "records " + String.join(", and ", limits) : "all records";
     }
 
     private static String time(Duration time) {

@@ -122,6 +122,7 @@ final class PartitionCommands {
                 throw exists.get();
             }
             if (exists.isEmpty()) {
+                options.warning(log, options.settings()).ifPresent(this::note);
                 changed();
             }
             try {
@@ -207,7 +208,9 @@ final class PartitionCommands {
         @Override
         void run(Logs logs, String log) {
             options.check();
-            options.apply(logs, log, "log describe " + log).forEach(out()::println);
+            LogInfo result = options.apply(logs, log, "log describe " + log);
+            options.lines(result).forEach(out()::println);
+            options.warning(log, result.getSettingsMap()).ifPresent(this::note);
             changed();
         }
     }

@@ -168,6 +168,7 @@ final class TopicCommands {
                 return () -> {
                     changed();
                     out().println("created %s with %s".formatted(topic, partitions(count)));
+                    options.warning(topic, options.settings()).ifPresent(this::note);
                     if (replicas != DEFAULT) {
                         noteReplicas(logs, topic);
                     }
@@ -217,9 +218,10 @@ final class TopicCommands {
         }
 
         private Runnable configure(Logs logs, String topic) {
-            List<String> lines = options.apply(logs, topic, "topic describe " + topic);
+            LogInfo result = options.apply(logs, topic, "topic describe " + topic);
             return () -> {
-                lines.forEach(out()::println);
+                options.lines(result).forEach(out()::println);
+                options.warning(topic, result.getSettingsMap()).ifPresent(this::note);
                 changed();
             };
         }

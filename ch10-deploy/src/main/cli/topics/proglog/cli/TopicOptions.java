@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import proglog.agent.ByteSize;
 import proglog.agent.SettingType;
@@ -99,6 +100,27 @@ class TopicOptions {
         return retention.build();
     }
 
+    /// A warning if these options set a limit that `topic` ignores with the `settings` that it has.
+    Optional<String> warning(String topic, Map<String, String> settings) {
+        String policy = settings.getOrDefault("cleanup.policy", "delete");
+        if (policy.contains("delete") || !setsLimit()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "'%1$s' ignores its limits of size and age, because its cleanup.policy lacks delete; to apply them%2$s: ./proglog topic configure %1$s --set cleanup.policy=%3$sdelete"
+                        .formatted(
+                                topic,
+                                policy.isBlank() ? "" : ", even to the latest record of a key",
+                                policy.isBlank() ? "" : "compact,"));
+    }
+
+    private boolean setsLimit() {
+        return retention().getBytes() > 0
+                || retention().getAgeMillis() > 0
+                || Stream.of("retention.bytes", "retention.ms")
+                        .anyMatch(name -> !settings().getOrDefault(name, "-1").startsWith("-"));
+    }
+
     private static String valid(String option, String text, SettingType type) {
         if (!type.accepts(text)) {
             throw new IllegalArgumentException(
@@ -130,17 +152,20 @@ class TopicOptions {
             return !settings().isEmpty() || !deleted.isEmpty();
         }
 
-        /// Changes the topic `name`, and returns the lines that show the result.
+        /// Changes the topic `name`, and returns its first partition.
         ///
         /// @param check the command that shows the result
-        List<String> apply(Logs logs, String name, String check) {
-            LogInfo changed =
-                    ClientCommand.change(
-                            "the change of '%s'".formatted(name),
-                            check,
-                            () -> logs.configure(name, retention(), settings(), deleted));
+        LogInfo apply(Logs logs, String name, String check) {
+            return ClientCommand.change(
+                    "the change of '%s'".formatted(name),
+                    check,
+                    () -> logs.configure(name, retention(), settings(), deleted));
+        }
+
+        /// The lines that show the result of [#apply].
+        List<String> lines(LogInfo changed) {
             List<String> lines = new ArrayList<>();
-            lines.add("%s keeps %s".formatted(name, LogTables.kept(changed)));
+            lines.add("%s keeps %s".formatted(changed.getName(), LogTables.kept(changed)));
             if (namesSettings()) {
                 lines.addAll(LogTables.settings(changed));
             }
