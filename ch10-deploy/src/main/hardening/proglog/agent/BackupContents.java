@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import proglog.CorruptLogException;
+import proglog.OffsetRange;
 import proglog.agent.NamedBackups.LogFile;
 import proglog.consensus.jraft.SnapshotCheck;
 
@@ -44,11 +45,13 @@ final class BackupContents {
     /// anything is corrupt or missing.
     String finish() {
         var _ = named.map(SnapshotCheck::finish);
-        String records = "the records " + defaultLog.finish();
-        return switch (ids.size()) {
-            case 0 -> records;
-            case 1 -> records + " and 1 partition";
-            default -> "%s and %s partitions".formatted(records, ids.size());
-        };
+        OffsetRange records = defaultLog.finish();
+        if (ids.isEmpty()) {
+            return records.isEmpty() ? "no records" : "the records " + records;
+        }
+        String partitions = ids.size() + (ids.size() == 1 ? " partition" : " partitions");
+        return records.isEmpty()
+                ? partitions
+                : "%s and the default log's records %s".formatted(partitions, records);
     }
 }

@@ -65,8 +65,10 @@ public record Restore(AgentConfig config) {
         String warnings = setSharedFilesAside();
         Held held = files.recover(config.node().consensus(), next, commands);
         clock().date();
-        return "node '%s' is the only voter of cluster '%s' (formerly '%s'), with the records %s%s"
-                .formatted(config.node().self().name(), next, former, held.offsets(), warnings);
+        // A cluster whose clients use only topics has an empty default log.
+        String records = held.offsets().isEmpty() ? "" : ", with the records " + held.offsets();
+        return "node '%s' is the only voter of cluster '%s' (formerly '%s')%s%s"
+                .formatted(config.node().self().name(), next, former, records, warnings);
     }
 
     private String setSharedFilesAside() throws IOException {

@@ -194,9 +194,10 @@ final class CheckedBackupTest {
 
         read(contents, "");
         read(contents, "log.0000000000000001.");
-        assertThat(contents.finish()).isEqualTo("the records [0, 1050) and 1 partition");
+        assertThat(contents.finish())
+                .isEqualTo("1 partition and the default log's records [0, 1050)");
         read(contents, "log.0000000000000002.");
-        assertThat(contents.finish()).endsWith("and 2 partitions");
+        assertThat(contents.finish()).startsWith("2 partitions and");
         assertThatThrownBy(() -> read(contents, "log.0000000000000001."))
                 .hasMessageEndingWith("expected one snapshot of a log, found two");
     }

@@ -316,7 +316,7 @@ final class NamedLogFaultsTest {
             Backup.write(client.channel(), file);
         }
         agents.stop("a");
-        assertThat(Backup.verify(file)).endsWith("the records [0, 0) and 2 partitions");
+        assertThat(Backup.verify(file)).endsWith("can be restored: it has 2 partitions");
 
         try (TestAgents others = TestAgents.in(Files.createDirectory(folder.resolve("other")))) {
             assertThat(new Restore(others.config("a")).from(file)).contains("2 partitions");
@@ -351,7 +351,7 @@ final class NamedLogFaultsTest {
 
         assertThat(new Restore(agents.config("b")).comparison())
                 .containsPattern("\nthe last entry of its logs/\\w{16} has term");
-        new Restore(agents.config("b")).recover();
+        assertThat(new Restore(agents.config("b")).recover()).doesNotContain("[0, 0)");
 
         agents.settings("b").put(Setting.CLUSTER_ID, "proglog-2");
         agents.start("b");
