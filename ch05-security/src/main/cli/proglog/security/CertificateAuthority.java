@@ -52,9 +52,15 @@ final class CertificateAuthority {
     static CertificateAuthority open(Path directory) throws IOException {
         TlsFiles files = TlsFiles.in(directory, FILE);
         if (Files.notExists(files.key())) {
-            throw new IOException(
-                    "%s does not exist; create a CA with ./proglog certs authority"
-                            .formatted(files.key()));
+            // The nodes of an existing cluster would reject whatever a new CA signs.
+            String advice =
+                    Files.exists(directory.resolve(FILE + ".pem"))
+                            ? "run this command where the key of this CA is kept, and name that"
+                                    + " directory with --dir"
+                            : "name the directory of your cluster's CA with --dir, which is"
+                                    + " target/cluster/certs after ./proglog up. Only a new cluster"
+                                    + " needs a new CA, from ./proglog certs authority";
+            throw new IOException("%s does not exist; %s".formatted(files.key(), advice));
         }
         TlsMaterial found = TlsMaterial.parse(files, FileContents.read(files.all()));
         return new CertificateAuthority(found.identity().orElseThrow());

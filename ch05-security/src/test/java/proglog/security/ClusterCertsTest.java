@@ -62,6 +62,17 @@ final class ClusterCertsTest {
     }
 
     @Test
+    void advisesNoSecondAuthority() throws IOException {
+        Files.delete(folder.resolve("ca-key.pem"));
+        assertThat(run("client", "billing")).isOne();
+        assertThat(err).contains("where the key of this CA is kept").doesNotContain("authority");
+
+        Files.delete(folder.resolve("ca.pem"));
+        assertThat(run("client", "billing")).isOne();
+        assertThat(err).contains("your cluster's CA with --dir", "Only a new cluster needs");
+    }
+
+    @Test
     void anOldAndARenewedEndUnderstandEachOther(@TempDir Path old) throws IOException {
         run("node", "a", "--host", HERE);
         run("client", "billing");
