@@ -154,13 +154,21 @@ final class NodeSearchTest {
     @Test
     @Tag("long")
     @EnabledOnOs(OS.LINUX)
-    void neitherKillsNorDeletesIfTheIdInALockedFileIsNoNodes() throws IOException {
+    void stopsOnlyTheOtherNodesAndDeletesNothingIfTheIdInALockedFileIsNoNodes() throws IOException {
         Process process = own(LockingProcess.withPidFile(node));
+        cli.directory().write(new ClusterPlan(2, cli.port()));
+        LocalNode other = cli.directory().nodes().getLast();
+        Files.createDirectories(other.data());
+        Process ofOther = own(LockingProcess.withPidFile(other, "serve"));
 
         TestCli.Result down = cli.run("down", "--delete");
 
         assertThat(down.exitCode()).isOne();
-        assertThat(down.printed()).contains("pid is locked by a process that is no node here");
+        assertThat(down.printed())
+                .contains(
+                        "1 node has stopped; data stays",
+                        "pid is locked by a process that is no node here");
+        assertThat(ofOther.toHandle().isAlive()).isFalse();
         assertThat(NodeSearch.anyRuns(List.of(node))).isTrue();
         assertThat(node.data()).exists();
         assertThat(process.isAlive()).isTrue();

@@ -2,6 +2,7 @@ package proglog.cli;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -40,12 +41,22 @@ final class DownCommand extends LocalCommand {
             return ExitCode.OK;
         }
         try (ClusterLock _ = ClusterLock.acquire(directory(), err())) {
-            List<RunningNode> running = RunningNode.findAllToStop(directory().nodesWithFiles());
+            List<String> failures = new ArrayList<>();
+            List<RunningNode> running =
+                    RunningNode.findAllToStop(
+                            directory().nodesWithFiles(),
+                            failure -> failures.add(failure.getMessage()));
             LocalCluster.stop(running, err());
+            int nodes = (int) running.stream().map(RunningNode::node).distinct().count();
+            if (!failures.isEmpty()) {
+                if (nodes > 0) {
+                    out().println(stopped(nodes) + "; data stays in " + directory().path());
+                }
+                throw new IOException(String.join("; ", failures));
+            }
             if (deletes) {
                 directory().delete();
             }
-            int nodes = (int) running.stream().map(RunningNode::node).distinct().count();
             String what = deletes ? "; deleted " : "; data stays in ";
             out().println(stopped(nodes) + what + directory().path());
             return ExitCode.OK;

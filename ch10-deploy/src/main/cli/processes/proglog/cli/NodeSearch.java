@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import proglog.Deadline;
 
@@ -52,14 +53,21 @@ final class NodeSearch {
     /// The processes of `nodes`, also those that have neither a lock nor a pid file yet. Cancels
     /// the starts under way, so no other process becomes one of `nodes` afterwards. The caller
     /// holds the cluster's lock.
-    static Map<ProcessHandle, LocalNode> allToStop(List<LocalNode> nodes) throws IOException {
+    ///
+    /// @param failures gets the reason for each node whose process cannot be found
+    static Map<ProcessHandle, LocalNode> allToStop(
+            List<LocalNode> nodes, Consumer<IOException> failures) {
         Map<ProcessHandle, LocalNode> found = new LinkedHashMap<>();
         for (LocalNode node : nodes) {
-            Optional<ProcessHandle> process = processOf(node);
-            if (process.isEmpty() && !new PidFile(node.pidFile()).delete()) {
-                process = processOf(node); // it has taken its lock in between
+            try {
+                Optional<ProcessHandle> process = processOf(node);
+                if (process.isEmpty() && !new PidFile(node.pidFile()).delete()) {
+                    process = processOf(node); // it has taken its lock in between
+                }
+                process.ifPresent(running -> found.put(running, node));
+            } catch (IOException failure) {
+                failures.accept(failure);
             }
-            process.ifPresent(running -> found.put(running, node));
         }
         for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
             ProcessArguments.of(process)

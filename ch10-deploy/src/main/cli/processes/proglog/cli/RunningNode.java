@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import proglog.Deadline;
 
 /// A node of a local cluster and its process. Not thread-safe.
@@ -34,8 +35,8 @@ record RunningNode(LocalNode node, ProcessControl process) {
     }
 
     /// All processes of `nodes`, for a caller that stops them: see [NodeSearch#allToStop].
-    static List<RunningNode> findAllToStop(List<LocalNode> nodes) throws IOException {
-        return NodeSearch.allToStop(nodes).entrySet().stream()
+    static List<RunningNode> findAllToStop(List<LocalNode> nodes, Consumer<IOException> failures) {
+        return NodeSearch.allToStop(nodes, failures).entrySet().stream()
                 .map(found -> new RunningNode(found.getValue(), ProcessControl.of(found.getKey())))
                 .toList();
     }
