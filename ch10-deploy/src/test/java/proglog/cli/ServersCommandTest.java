@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import proglog.named.v1.ExpiryGrpc;
 
-/// `servers`, against a node that cannot describe a hold.
+/// `servers`, against a node that cannot describe a hold, or the format.
 final class ServersCommandTest {
 
     @TempDir private Path folder;
@@ -20,6 +20,18 @@ final class ServersCommandTest {
     void saysNothingOfHoldsIfTheServerHasNone() throws IOException {
         try (FakeNode node = new FakeNode(folder)) {
             assertThat(node.rows(0, "servers")).noneMatch(row -> row.contains("hold"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DEADLINE_EXCEEDED", "PERMISSION_DENIED", "INTERNAL", "UNIMPLEMENTED"})
+    void saysWhyTheFormatIsUnknownUnlessTheServerHasNone(Status.Code failure) throws IOException {
+        try (FakeNode node = new FakeNode(folder)) {
+            node.failures.put("ListLogs ", failure.toStatus());
+
+            assertThat(node.rows(0, "servers"))
+                    .filteredOn(row -> row.matches(".*cannot tell the format.*: as scripted.*"))
+                    .hasSize(failure == Status.Code.UNIMPLEMENTED ? 0 : 1);
         }
     }
 

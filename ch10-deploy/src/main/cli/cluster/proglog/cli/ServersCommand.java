@@ -107,10 +107,11 @@ final class ServersCommand extends ClientCommand {
             err().println(new NodeFormats(response.getFormatsMap()).line());
             new NodeNotes(response.getNotesList()).print(err());
         } catch (StatusRuntimeException failure) {
-            // A server without topics rejects the call in other ways, and has no format.
-            Status.Code code = failure.getStatus().getCode();
-            if (code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED) {
-                err().println("format unknown; the server did not respond in time");
+            // A server without topics has no format.
+            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                note(
+                        "cannot tell the format, or which nodes differ or are draining: %s; ask another node with --addr"
+                                .formatted(Reasons.of(failure.getStatus())));
             }
         }
     }
