@@ -1,9 +1,11 @@
 package proglog.named;
 
 import java.io.IOException;
-import java.util.Optional;
+import java.util.stream.IntStream;
 import proglog.CorruptLogException;
-import proglog.named.v1.CatalogueState;
+import proglog.named.v1.Change;
+import proglog.named.v1.LogState;
+import proglog.named.v1.Registry;
 
 /// The formats of stored data. A node reports the newest that it reads, and no leader writes a
 /// format before all nodes read it. Format 0 has only envelopes.
@@ -77,17 +79,23 @@ final class ClusterFormat {
         }
     }
 
-    /// Fails unless `node` reads `format`, which new settings need. A node that has not `reported`
-    /// its format is trusted once the cluster has used `format`, because all nodes read it then.
-    static void require(int format, String node, Optional<Integer> reported, CatalogueState all) {
-        if (reported.orElse(all.getFormat()) < format) {
-            throw Rejection.failedPrecondition(
-                    node
-                            + (reported.isPresent()
-                                    ? " is of an earlier version: upgrade all nodes before you use"
-                                            + " compaction or LogAppendTime"
-                                    : " does not say whether it is upgraded: all nodes must be up"
-                                            + " for the first use of compaction or LogAppendTime"));
-        }
+    /// The format that all nodes must read before `change` is proposed. The caller that stores a
+    /// rule of a later format first raises the catalogue's format, by a change of its own.
+    static int of(Change change) {
+        Registry put = change.getRegistry().getPut();
+        IntStream ofRegistry =
+                IntStream.of(
+                        change.hasRegistry() ? REGISTRY : 0,
+                        put.getGroupsCount() > 0 ? GROUP_SETTINGS : 0,
+                        put.hasAgeClock() ? AGE_CLOCK : 0);
+        return IntStream.concat(
+                        ofRegistry, change.getPutList().stream().mapToInt(ClusterFormat::of))
+                .reduce(change.getFormat(), Math::max);
+    }
+
+    private static int of(LogState partition) {
+        return partition.getRevision() == 0 && Assignments.isBorn(partition)
+                ? BIRTHS
+                : new TopicSettings(partition).format();
     }
 }

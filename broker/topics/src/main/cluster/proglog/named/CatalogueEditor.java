@@ -1,5 +1,6 @@
 package proglog.named;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
@@ -29,12 +30,14 @@ import proglog.named.v1.ReadCatalogueRequest;
 ///
 /// @param cluster the consensus of the default log
 /// @param network the group on which nodes serve `named.v1.Nodes`
+/// @param gate admits each change on its sender, and again on the leader
 /// @param edits merges the edits of single partitions, which would else take a Raft entry each
 /// @param claims merges the claims that this node sends to the leader
 record CatalogueEditor(
         Catalogue catalogue,
         Consensus<?> cluster,
         PeerNetwork network,
+        FormatGate gate,
         Combiner<PartitionEdit> edits,
         Combiner<Claim> claims) {
 
@@ -44,8 +47,15 @@ record CatalogueEditor(
     private static final Duration LINGER = Duration.ofMillis(100);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    CatalogueEditor(Catalogue catalogue, Consensus<?> cluster, PeerNetwork network) {
-        this(catalogue, cluster, network, new Combiner<>(), new Combiner<>());
+    CatalogueEditor(
+            Catalogue catalogue, Consensus<?> cluster, PeerNetwork network, NodeStatuses reports) {
+        this(
+                catalogue,
+                cluster,
+                network,
+                new FormatGate(catalogue, reports),
+                new Combiner<>(),
+                new Combiner<>());
     }
 
     /// The catalogue with every change that was committed before this call.
@@ -262,19 +272,24 @@ record CatalogueEditor(
             propose(change, deadline);
             return true;
         }
+        gate.admit(change); // a leader of an earlier version does not ask its own
         ClusterNode leader =
                 now.leader().orElseThrow(() -> new LogUnavailableException("no node leads"));
         try {
             var _ = calls(leader, deadline).propose(change);
             return false;
         } catch (StatusRuntimeException failure) {
-            throw Failures.of(failure);
+            // The leader's gate may know more than this node's.
+            boolean isRejected = failure.getStatus().getCode() == Status.Code.FAILED_PRECONDITION;
+            throw isRejected ? failure : Failures.of(failure);
         }
     }
 
-    /// Replicates `change`, if this node leads. Does nothing if users or rules have changed since
-    /// its authorization; its sender then finds it missing, and checks again.
+    /// Replicates `change`, if this node leads and the gate admits it. Does nothing if users or
+    /// rules have changed since its authorization; its sender then finds it missing, and checks
+    /// again.
     void propose(Change change, Deadline deadline) {
+        gate.admit(change); // it may wait, and the rules may change meanwhile
         if (change.hasAuthorizedAt()
                 && change.getAuthorizedAt() < catalogue.state().getRegistry().getRevision()) {
             return;

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.PeerChannel;
@@ -26,6 +25,8 @@ import proglog.named.v1.ReportRequest;
 /// far as this node can tell. A node whose report is late keeps its last report for some seconds,
 /// if it responds to other calls. Thread-safe.
 final class NodeStatuses {
+
+    static final int UNKNOWN_FORMAT = -1;
 
     private static final Duration DETAILED = Duration.ofSeconds(1); // a user waits for that report
 
@@ -248,21 +249,9 @@ final class NodeStatuses {
         return now - heardNanos.computeIfAbsent(node, _ -> now) > time.toNanos();
     }
 
-    /// Whether all nodes, and former nodes with a replica of `partition`, read the [ClusterFormat]
-    /// `format`, by what each has reported last.
-    boolean allRead(int format, LogState partition) {
-        return !nodes.isEmpty()
-                && Stream.concat(
-                                nodes.stream().map(ClusterNode::name),
-                                Assignments.nodes(partition).stream())
-                        .allMatch(name -> formats.getOrDefault(name, 0) >= format);
-    }
-
-    /// The [ClusterFormat] of each node of the cluster, where it is known.
-    Map<String, Integer> formats() {
-        Map<String, Integer> known = new TreeMap<>(formats);
-        known.keySet().removeIf(name -> node(name).isEmpty());
-        return known;
+    /// The nodes that have a [#format], voters or not.
+    Set<String> withFormat() {
+        return Collections.unmodifiableSet(formats.keySet());
     }
 
     /// The nodes of the cluster now, even if this node does not poll them.
@@ -270,11 +259,14 @@ final class NodeStatuses {
         return cluster.nodes();
     }
 
-    /// Like [#formats], with -1 for each node whose format is unknown.
+    /// The [#format] of this node and of each voter, or [#UNKNOWN_FORMAT]. Only the [FormatGate]
+    /// may decide by them.
     Map<String, Integer> formatsOfAll() {
-        Map<String, Integer> all = new TreeMap<>(Map.of(self, ClusterFormat.OWN));
+        int own = of(self).map(NodeReport::getFormat).orElse(ClusterFormat.OWN);
+        Map<String, Integer> all = new TreeMap<>(Map.of(self, own));
         cluster.nodes()
-                .forEach(node -> all.putIfAbsent(node.name(), format(node.name()).orElse(-1)));
+                .forEach(node ->
+                        all.putIfAbsent(node.name(), format(node.name()).orElse(UNKNOWN_FORMAT)));
         return all;
     }
 

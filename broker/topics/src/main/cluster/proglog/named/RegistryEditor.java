@@ -1,7 +1,6 @@
 package proglog.named;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -10,8 +9,7 @@ import proglog.named.v1.Change;
 import proglog.named.v1.Registry;
 import proglog.named.v1.RegistryChange;
 
-/// Reads and changes the registry from any node. It is the gate of [ClusterFormat#REGISTRY], and of
-/// all later formats. Thread-safe.
+/// Reads and changes the registry from any node. Thread-safe.
 record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
 
     /// The registry, as far as this node knows.
@@ -26,12 +24,7 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
 
     /// Whether all nodes read the registry, by their last reports. Does not block.
     boolean isWritable() {
-        return mayUse(ClusterFormat.REGISTRY);
-    }
-
-    /// Whether the cluster uses `format`, or all nodes read it. Does not block.
-    boolean mayUse(int format) {
-        return uses(format) || (!reports.nodes().isEmpty() && lagging(format).isEmpty());
+        return editor.gate().mayUse(ClusterFormat.REGISTRY);
     }
 
     private boolean uses(int format) {
@@ -47,7 +40,7 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
         if (uses(format)) {
             return;
         }
-        require(format, what);
+        editor.gate().require(format, what);
         var _ =
                 editor.converge(
                         "the format",
@@ -63,12 +56,6 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
                                                         .build())
                                         .filter(_ -> all.getFormat() < format),
                         deadline);
-    }
-
-    private Optional<Map.Entry<String, Integer>> lagging(int format) {
-        return reports.formatsOfAll().entrySet().stream()
-                .filter(node -> node.getValue() < format)
-                .findFirst();
     }
 
     /// Edits the registry until `wanted` makes no more changes, and returns the result. So `wanted`
@@ -108,26 +95,8 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
         if (RegistryChanges.isEmpty(change)) {
             return Optional.empty();
         }
-        require(ClusterFormat.REGISTRY, "users, rules or nodes");
+        editor.gate().require(ClusterFormat.REGISTRY, "users, rules or nodes");
         return Optional.of(Change.newBuilder().setRegistry(change).build());
-    }
-
-    private void require(int format, String what) {
-        if (mayUse(format)) {
-            return;
-        }
-        var _ = reports.askAll();
-        lagging(format)
-                .ifPresent(node -> {
-                    String problem =
-                            node.getValue() < 0
-                                    ? "does not say whether it is upgraded: all nodes must"
-                                            + " be up"
-                                    : "is of an earlier version: upgrade all nodes";
-                    throw Rejection.failedPrecondition(
-                            "%s %s before the cluster first stores %s"
-                                    .formatted(node.getKey(), problem, what));
-                });
     }
 
     /// Waits some seconds at most until each node knows `revision`. Returns the names of those that

@@ -116,7 +116,6 @@ public final class NamedLogs implements AutoCloseable {
             Telemetry telemetry,
             Backups backups) {
         PeerNetwork nodes = parts.add(network.group(Routes.NODES_GROUP), PeerNetwork::close);
-        CatalogueEditor editor = new CatalogueEditor(catalogue, defaultLog.consensus(), nodes);
         NodeStatuses reports =
                 new NodeStatuses(
                         config.self().name(),
@@ -124,6 +123,7 @@ public final class NamedLogs implements AutoCloseable {
                         nodes,
                         config.electionTimeout().multipliedBy(2),
                         request -> routes().reconciler().report(request));
+        var editor = new CatalogueEditor(catalogue, defaultLog.consensus(), nodes, reports);
         reports.commonConfig().dateBy(config.directory());
         ReplicaFiles.syncRoot(config.directory()); // an earlier process may not have done that
         DiskSpace disk = DiskSpace.of(config.directory());

@@ -162,9 +162,7 @@ final class PartitionMetrics {
                         .filter(one -> Assignments.on(one, node.name()).isPresent())
                         .count());
         limit.record(node.maxReplicas());
-        node.reports()
-                .formatsOfAll()
-                .forEach((name, its) -> format.record(its, Attributes.of(NODE, name)));
+        node.gate().formats().forEach((name, its) -> format.record(its, Attributes.of(NODE, name)));
         measureDifferences(node);
         measureConsumers(DEFAULT_LOG, defaultLog, Long.MAX_VALUE, true);
         if (!routes.reconciler().isCurrent()) {

@@ -109,7 +109,7 @@ final class OwnReport {
                 NodeReport.newBuilder()
                         .setRoomBytes(node.disk().room())
                         .setFormat(ClusterFormat.OWN)
-                        .putAllKnownFormats(node.reports().formats())
+                        .putAllKnownFormats(node.gate().knownFormats())
                         .setMaxCopies(node.maxReplicas())
                         .setZone(node.zone())
                         .putAllWarnings(node.warnings().get())

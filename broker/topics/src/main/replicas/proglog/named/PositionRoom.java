@@ -20,14 +20,15 @@ record PositionRoom(RegistryEditor registry) {
     }
 
     private int admit(Positions positions, String principal, String name, Deadline deadline) {
+        FormatGate gate = registry.editor().gate();
         int names = positions.size();
-        if (names > 0 && names % UNCOUNTED == 0 && !registry.mayUse(ClusterFormat.SHARES)) {
+        if (names > 0 && names % UNCOUNTED == 0 && !gate.mayUse(ClusterFormat.SHARES)) {
             var _ =
                     registry.reports()
                             .askAll(); // the nodes of a cluster without topics do not poll
         }
         boolean isStored =
-                names >= UNCOUNTED && !principal.isEmpty() && registry.mayUse(ClusterFormat.SHARES);
+                names >= UNCOUNTED && !principal.isEmpty() && gate.mayUse(ClusterFormat.SHARES);
         Holder holder = Holder.of(isStored ? principal : "", name);
         if (!Holdings.admitsAll(Positions.MAX_NAMES, names + 1L)) {
             require(positions.holders(), holder);

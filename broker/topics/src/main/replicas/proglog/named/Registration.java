@@ -37,15 +37,7 @@ final class Registration {
     boolean isDue() {
         CatalogueState all = node.catalogue().state();
         return (node.isDraining().get() || !wanted(all.getRegistry()).equals(all.getRegistry()))
-                && mayWrite(all);
-    }
-
-    // The other nodes would derive other ids without a node of an earlier version that restarts,
-    // and it could not return in that version.
-    private boolean mayWrite(CatalogueState all) {
-        return BrokerIds.areStored(all.getRegistry())
-                || (node.registry().isWritable()
-                        && node.absentNodesRead(ClusterFormat.REGISTRY, all));
+                && node.registry().isWritable();
     }
 
     // A node of an earlier version ignores the slots, and its place could be another node's slot.
@@ -54,7 +46,7 @@ final class Registration {
         boolean lacksSlot =
                 withIds.getNodesMap().values().stream()
                         .anyMatch(entry -> entry.hasBrokerId() && !entry.hasProducerSlot());
-        return lacksSlot && node.mayBegin(ClusterFormat.ALLOCATED_IDS, node.catalogue().state())
+        return lacksSlot && node.gate().mayUse(ClusterFormat.ALLOCATED_IDS)
                 ? ProducerIds.withSlots(withIds, voters())
                 : withIds;
     }
@@ -135,7 +127,7 @@ final class Registration {
     }
 
     private boolean isMixed() {
-        return reports.formats().values().stream()
+        return node.gate().knownFormats().values().stream()
                 .anyMatch(format -> format < ClusterFormat.REGISTRY);
     }
 }

@@ -135,7 +135,7 @@ final class Replica implements AutoCloseable {
                             new Partition(
                                     log,
                                     replicated,
-                                    format -> node.allRead(format, state),
+                                    node.gate()::mayUse,
                                     node.settings(state),
                                     node.telemetry()),
                             replicated,

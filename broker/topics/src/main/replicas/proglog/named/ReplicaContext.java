@@ -3,7 +3,6 @@ package proglog.named;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +11,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
@@ -58,8 +56,6 @@ record ReplicaContext(
         Function<LogState, Map<String, Long>> groupPositions,
         CoreLink link) {
 
-    private static final Duration RESTART = Duration.ofMinutes(5);
-
     /// Makes the service for the replica that keeps the files of `consensus` in `directory`.
     interface FileServices {
         BindableService serve(Consensus<?> consensus, Path directory) throws IOException;
@@ -81,28 +77,8 @@ record ReplicaContext(
         return new RegistryEditor(editor, reports);
     }
 
-    /// Whether `partition` may be written in the [ClusterFormat] `format`.
-    boolean allRead(int format, LogState partition) {
-        return catalogue().state().getFormat() >= format
-                || reports.allRead(format, catalogue().current(partition).orElse(partition));
-    }
-
-    /// Whether the cluster with the catalogue `all` may write `format` although nobody has asked
-    /// for that.
-    boolean mayBegin(int format, CatalogueState all) {
-        return all.getFormat() >= format
-                || (reports.allRead(format, LogState.getDefaultInstance())
-                        && absentNodesRead(format, all));
-    }
-
-    /// Whether the nodes that are no voters, and may only be restarting, read `format`. In a large
-    /// cluster, the last node of an earlier version is no voter while it restarts.
-    boolean absentNodesRead(int format, CatalogueState all) {
-        return Stream.concat(NodeEntries.holders(all).stream(), reports.zones().keySet().stream())
-                .filter(name -> reports.node(name).isEmpty())
-                .allMatch(name ->
-                        reports.format(name).orElse(0) >= format
-                                || reports.isSilentFor(name, RESTART));
+    FormatGate gate() {
+        return editor.gate();
     }
 
     /// The settings of the topic of `partition`, as they change. The first partition has them for

@@ -152,13 +152,14 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
         }
     }
 
-    // The nodes in the request that the cluster still has. A plan rejects any other name.
-    private static Set<String> named(
-            RebalanceRequest request, Placement placement, Descriptions reports) {
+    // The nodes in the request that the cluster still has, or waits for. A plan rejects any other
+    // name.
+    private Set<String> named(RebalanceRequest request, Placement placement, Descriptions reports) {
         Set<String> nodes = reports.responses().keySet();
+        Set<String> awaited = node.gate().formats().keySet();
         Set<String> named = new TreeSet<>();
         for (String name : request.getWithoutList()) {
-            if (nodes.contains(name) || placement.replicasOn(name) > 0) {
+            if (nodes.contains(name) || awaited.contains(name) || placement.replicasOn(name) > 0) {
                 named.add(name);
             } else if (request.getStep() == Step.STEP_PLAN) {
                 throw new IllegalArgumentException(

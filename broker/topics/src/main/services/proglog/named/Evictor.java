@@ -62,7 +62,7 @@ final class Evictor {
 
     /// Begins a round of evictions, unless one runs or has just ended. Does not block.
     synchronized void makeRoom() {
-        if (nextRound.hasPassed() && routes.node().registry().mayUse(ClusterFormat.EVICTIONS)) {
+        if (nextRound.hasPassed() && routes.node().gate().mayUse(ClusterFormat.EVICTIONS)) {
             nextRound = Deadline.never();
             BackgroundThread.once("log-eviction", this::round);
         }
@@ -115,7 +115,7 @@ final class Evictor {
         Deadline deadline = Deadline.after(REST);
         Replica replica = target.leader();
         RegistryEditor registry = routes.node().registry();
-        boolean namesPrincipal = registry.mayUse(ClusterFormat.SHARES);
+        boolean namesPrincipal = routes.node().gate().mayUse(ClusterFormat.SHARES);
         try {
             Consensus<?> raft = replica.log().consensus();
             long term = raft.leadership().term();

@@ -124,13 +124,13 @@ public final class ReplicaRoom {
 
     /// The principal for which a batch of `principal` counts now. Does not block.
     public String counted(String principal) {
-        return counted(routes.node().registry(), principal);
+        return counted(routes.node().gate(), principal);
     }
 
     // A replica of format 7 would remember the batch without its principal, so that a later
     // eviction would take other batches there. Beside one, all batches count for no principal.
-    static String counted(RegistryEditor registry, String principal) {
-        return registry.mayUse(ClusterFormat.SHARES) ? principal : "";
+    static String counted(FormatGate gate, String principal) {
+        return gate.mayUse(ClusterFormat.SHARES) ? principal : "";
     }
 
     /// Like the next method, for a producer whose principal is not known.

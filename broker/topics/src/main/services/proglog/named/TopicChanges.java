@@ -1,6 +1,5 @@
 package proglog.named;
 
-import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,11 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
-import proglog.LogUnavailableException;
 import proglog.consensus.ConsensusConfig;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
@@ -88,8 +85,7 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
         requireAllUpgraded();
         NodeStatuses reports = routes.node().reports();
         if (routes.node().catalogue().state().getFormat() < ClusterFormat.ALLOCATED_IDS
-                && reports.formatsOfAll().keySet().stream()
-                        .anyMatch(name -> reports.format(name).isEmpty())) {
+                && routes.node().gate().formats().containsValue(NodeStatuses.UNKNOWN_FORMAT)) {
             var _ = reports.askAll(); // the catalogue allocates ids only once all formats are known
         }
         if (reports.nodes().size() > Assignments.REPLICATION_FACTOR) { // placement has a choice
@@ -116,46 +112,8 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
                 .allMatch(partition -> deadline.poll(POLL_PERIOD, () -> condition.test(partition)));
     }
 
-    /// A node of an earlier version would misread a command, or stop at it.
     void requireAllUpgraded() {
-        if (routes.node().catalogue().isInUse()) {
-            return;
-        }
-        routes.node()
-                .reports()
-                .askAll()
-                .forEach((name, response) -> {
-                    if (response.status().getCode() == Status.Code.UNIMPLEMENTED) {
-                        throw Rejection.failedPrecondition(
-                                "%s is of an earlier version, or still starting: upgrade all nodes first"
-                                        .formatted(name));
-                    }
-                    if (response.isLate()) { // which the client retries
-                        throw new LogUnavailableException(
-                                "%s has not said yet whether it is upgraded: until the cluster has had a topic, all nodes must be up for this"
-                                        .formatted(name));
-                    }
-                    if (response.report().isEmpty()) {
-                        throw Rejection.failedPrecondition(
-                                "%s does not say whether it is upgraded: until the cluster has had a topic, all nodes must be up for this"
-                                        .formatted(name));
-                    }
-                });
-    }
-
-    void requireFormat(int format, CatalogueState all, List<LogState> partitions) {
-        NodeStatuses reports = routes.node().reports();
-        if (format == 0) {
-            return;
-        }
-        if (!reports.allRead(format, LogState.getDefaultInstance())) {
-            var _ = reports.askAll(); // a node may have started a moment ago
-        }
-        Stream.concat(
-                        reports.names().stream(),
-                        partitions.stream()
-                                .flatMap(partition -> Assignments.nodes(partition).stream()))
-                .forEach(node -> ClusterFormat.require(format, node, reports.format(node), all));
+        routes.node().gate().requireTopics();
     }
 
     /// Waits a moment, so that an append usually meets the new settings, whichever node gets it.

@@ -35,7 +35,7 @@ final class TopicDraft implements Edit.Target {
         this.base = base;
         this.placement = changes.routes().node().placement(base);
         this.draft = placement.draft();
-        this.allocates = changes.routes().node().mayBegin(ClusterFormat.ALLOCATED_IDS, base);
+        this.allocates = changes.routes().node().gate().mayUse(ClusterFormat.ALLOCATED_IDS);
         this.ids =
                 allocates ? ProposedIds.forAllocation(RANDOM) : ProposedIds.unusedIn(base, RANDOM);
         this.elections = deadline.atMost(ELECTION);
@@ -66,7 +66,7 @@ final class TopicDraft implements Edit.Target {
         List<LogState> there = draft.partitions(creation.topic());
         boolean adopts = creation.mayAdopt(there) && areEmpty(there);
         if (adopts || there.isEmpty()) {
-            changes.requireFormat(settings.format(), base, there);
+            requireFormat(settings, there);
         }
         List<LogState> after = creation.applyTo(placement, settings, adopts, ids);
         if (!allocates || after.size() == there.size()) {
@@ -75,6 +75,18 @@ final class TopicDraft implements Edit.Target {
         needsFormat = true;
         after.stream().skip(there.size()).map(Assignments::born).toList().forEach(draft::put);
         return draft.partitions(creation.topic());
+    }
+
+    // A node that lacks the format of these settings can still join after their first use.
+    private void requireFormat(TopicSettings settings, List<LogState> partitions) {
+        changes.routes()
+                .node()
+                .gate()
+                .require(settings.format(), "a topic with compaction or LogAppendTime");
+        for (LogState partition : partitions) {
+            LogState changed = settings.copyTo(partition.toBuilder()).build();
+            Assignments.nodes(partition).forEach(node -> placement.requireToRead(node, changed));
+        }
     }
 
     // Only a leader knows of every acknowledged record.
@@ -105,7 +117,7 @@ final class TopicDraft implements Edit.Target {
         TopicSettings before = new TopicSettings(current(first));
         TopicSettings settings = before.changed(change, changes.usual());
         if (settings.format() > before.format()) {
-            changes.requireFormat(settings.format(), base, partitions);
+            requireFormat(settings, partitions);
         }
         partitions.forEach(partition ->
                 draft.put(settings.copyTo(partition.toBuilder()).clearIsImplicit().build()));
@@ -125,13 +137,14 @@ final class TopicDraft implements Edit.Target {
 
     private void requireFormatIfShared(LogState partition) {
         if (changes.routes().node().catalogue().sharedIds().isShared(partition.getId())) {
-            if (!allocates) {
-                throw Rejection.failedPrecondition(
-                        ("'%s' has the same id as another partition, whose files a node of an"
-                                        + " earlier version would delete, too: upgrade all nodes,"
-                                        + " and start them first")
-                                .formatted(partition.getName()));
-            }
+            // A node of an earlier version would delete the files of both.
+            changes.routes()
+                    .node()
+                    .gate()
+                    .require(
+                            ClusterFormat.ALLOCATED_IDS,
+                            "the deletion of '%s', which has the same id as another partition"
+                                    .formatted(partition.getName()));
             needsFormat = true;
         }
     }

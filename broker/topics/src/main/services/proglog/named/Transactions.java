@@ -62,7 +62,7 @@ public final class Transactions {
 
     /// Whether all nodes know transactions. Does not block.
     public boolean areAvailable() {
-        return routes.node().registry().mayUse(ClusterFormat.TRANSACTIONS);
+        return routes.node().gate().mayUse(ClusterFormat.TRANSACTIONS);
     }
 
     /// Makes the cluster use their format, or fails with `FAILED_PRECONDITION` during an upgrade.

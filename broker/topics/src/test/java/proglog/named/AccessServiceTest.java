@@ -46,15 +46,14 @@ final class AccessServiceTest {
                     .setRegistryRevision(Long.MAX_VALUE);
 
     @SuppressWarnings("NullAway") // a single node needs no network
+    private final NodeStatuses reports =
+            new NodeStatuses(
+                    "a", raft.consensus(), null, Duration.ofMinutes(1), _ -> report.build());
+
+    @SuppressWarnings("NullAway") // as above
     private final RegistryEditor editor =
             new RegistryEditor(
-                    new CatalogueEditor(catalogue, raft.consensus(), null),
-                    new NodeStatuses(
-                            "a",
-                            raft.consensus(),
-                            null,
-                            Duration.ofMinutes(1),
-                            _ -> report.build()));
+                    new CatalogueEditor(catalogue, raft.consensus(), null, reports), reports);
 
     private boolean isLoaded = true;
     private String caller = "root";

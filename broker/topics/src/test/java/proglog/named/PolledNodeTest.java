@@ -122,22 +122,19 @@ final class PolledNodeTest {
         NodeStatuses statuses = statuses(Duration.ofHours(1));
 
         assertThat(statuses.format("down")).contains(2);
-        assertThat(statuses.formats()).as("of the voters only").isEqualTo(Map.of("b", 3));
+        assertThat(statuses.format("b")).contains(3);
     }
 
     @Test
     void aBatchCountsForItsPrincipalOnlyOnceAllNodesRememberThat() {
         response = responseWith(NodeReport.newBuilder().setFormat(ClusterFormat.SHARES - 1));
         NodeStatuses statuses = statuses(Duration.ofHours(1));
-        var editor =
-                new CatalogueEditor(
-                        new Catalogue(() -> {}), new InstantRaft(_ -> {}).consensus(), group);
-        var registry = new RegistryEditor(editor, statuses);
-        assertThat(ReplicaRoom.counted(registry, "sink")).isEmpty();
+        var gate = new FormatGate(new Catalogue(() -> {}), statuses);
+        assertThat(ReplicaRoom.counted(gate, "sink")).isEmpty();
 
         respond(statuses, responseWith(NodeReport.newBuilder().setFormat(ClusterFormat.SHARES)));
 
-        assertThat(ReplicaRoom.counted(registry, "sink")).isEqualTo("sink");
+        assertThat(ReplicaRoom.counted(gate, "sink")).isEqualTo("sink");
     }
 
     // A revocation waits for each node that was ever heard.

@@ -181,7 +181,8 @@ final class ReconcilerTest {
                         new TopicChanges(new Routes(node.context, reconciler)),
                         node.catalogue.state(),
                         Deadline.never());
-        assertThatThrownBy(() -> deletion.delete(twin)).hasMessageContaining("upgrade all nodes");
+        assertThatThrownBy(() -> deletion.delete(twin))
+                .hasMessageContainingAll("whether it is upgraded", "the same id");
 
         node.delete(twin);
 

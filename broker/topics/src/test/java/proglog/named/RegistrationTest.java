@@ -87,7 +87,6 @@ final class RegistrationTest {
 
     @Test
     void dropsTheEntryOfANodeThatIsGoneUnlessItHasAReplica() {
-        var _ = node.create(2, "b", "holder");
         List<String> others = List.of("holder", "gone");
         var _ =
                 node.context
@@ -95,6 +94,7 @@ final class RegistrationTest {
                         .edit(
                                 before -> BrokerIds.assigned(before, List.of("b"), others),
                                 Deadline.never());
+        var _ = node.create(2, "b", "holder");
 
         assertThat(lookUntil(now -> !now.containsNodes("gone")).getNodesMap())
                 .containsOnlyKeys("b", "holder");

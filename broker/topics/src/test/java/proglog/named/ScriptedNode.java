@@ -75,7 +75,7 @@ final class ScriptedNode {
                         new AtomicBoolean(),
                         network,
                         new JRaftGroups(config),
-                        new CatalogueEditor(catalogue, cluster, network),
+                        new CatalogueEditor(catalogue, cluster, network, reports),
                         reports,
                         new Listing(),
                         DiskSpace.of(data),

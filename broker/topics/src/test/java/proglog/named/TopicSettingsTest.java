@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.grpc.RejectedException;
 import proglog.logs.v1.Retention;
-import proglog.named.v1.CatalogueState;
-import proglog.named.v1.Change;
 import proglog.named.v1.LogState;
 
 final class TopicSettingsTest {
@@ -98,22 +95,6 @@ final class TopicSettingsTest {
         assertThat(changed.chosen(USUAL))
                 .isEqualTo(Map.of("retention.ms", "-1", "retention.bytes", "9"));
         assertThat(changed.changed(Map::clear, USUAL).partition()).isEqualTo(USUAL);
-    }
-
-    @Test
-    void trustsANodeThatIsDownOnlyOnceTheClusterHasUsedTheFormat() {
-        LogState partition = with(Map.of("cleanup.policy", "compact")).partition();
-        CatalogueState fresh = CatalogueState.getDefaultInstance();
-        CatalogueState used =
-                Catalogue.after(fresh, Change.newBuilder().addPut(partition).build(), 1);
-
-        ClusterFormat.require(ClusterFormat.SETTINGS, "a", Optional.empty(), used);
-        assertThatThrownBy(() ->
-                        ClusterFormat.require(ClusterFormat.SETTINGS, "a", Optional.empty(), fresh))
-                .hasMessageContaining("must be up");
-        assertThatThrownBy(() ->
-                        ClusterFormat.require(ClusterFormat.SETTINGS, "a", Optional.of(1), used))
-                .hasMessageContaining("earlier version");
     }
 
     @Test

@@ -1,0 +1,180 @@
+package proglog.named;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import proglog.Bytes;
+import proglog.Deadline;
+import proglog.named.v1.AgeClockState;
+import proglog.named.v1.Change;
+import proglog.named.v1.GroupEntry;
+import proglog.named.v1.LogState;
+import proglog.named.v1.NodeEntry;
+import proglog.named.v1.NodeReport;
+import proglog.named.v1.Registry;
+import proglog.named.v1.RegistryChange;
+import proglog.named.v1.UserEntry;
+
+/// The node `a` is the only voter, and the node `old` is down.
+final class FormatGateTest {
+
+    private static final int NEW = ClusterFormat.OWN;
+
+    private final Catalogue catalogue = new Catalogue(() -> {});
+    private final InstantRaft raft = new InstantRaft(this::apply);
+    private final NodeReport.Builder report = NodeReport.newBuilder().setFormat(NEW);
+    private long index;
+
+    @SuppressWarnings("NullAway") // a single node needs no network
+    private final NodeStatuses reports =
+            new NodeStatuses(
+                    "a", raft.consensus(), null, Duration.ofMinutes(1), _ -> report.build());
+
+    @SuppressWarnings("NullAway") // as above
+    private final CatalogueEditor editor =
+            new CatalogueEditor(catalogue, raft.consensus(), null, reports);
+
+    // For this gate, each node has been silent for longer than a restart.
+    private final FormatGate later = new FormatGate(catalogue, reports, Duration.ofNanos(-1));
+
+    FormatGateTest() {
+        reports.poll();
+    }
+
+    private void apply(Bytes command) {
+        catalogue.apply(++index, CommandKind.content(command));
+    }
+
+    private void commit(Change.Builder change) {
+        apply(Catalogue.command(change.build()));
+    }
+
+    private void hasReported(int format) {
+        report.putKnownFormats("old", format);
+        reports.poll();
+    }
+
+    private void register(NodeEntry.Builder entry) {
+        Change.Builder change = put(Registry.newBuilder().putNodes("old", entry.build()));
+        change.getRegistryBuilder().setRevision(catalogue.state().getRegistry().getRevision());
+        commit(change);
+    }
+
+    private static Change.Builder put(Registry.Builder entries) {
+        return Change.newBuilder().setRegistry(RegistryChange.newBuilder().setPut(entries));
+    }
+
+    private static LogState.Builder partition(String node) {
+        LogState.Builder partition = LogState.newBuilder().setName("t").setId(1);
+        partition.addCopiesBuilder().setNode(node);
+        return partition;
+    }
+
+    @Test
+    void aNodeThatHasOnlyReportedCountsWhileItMayBeRestarting() {
+        hasReported(NEW - 1);
+
+        assertThat(editor.gate().mayUse(NEW - 1)).isTrue();
+        assertThat(editor.gate().mayUse(NEW)).isFalse();
+        assertThat(editor.gate().knownFormats()).containsEntry("old", NEW - 1);
+        assertThat(later.mayUse(NEW)).isTrue();
+    }
+
+    @Test
+    void aRegisteredNodeCountsUntilItIsDraining() {
+        register(NodeEntry.newBuilder().setBrokerId(3));
+        assertThatThrownBy(() -> later.require(NEW, "this"))
+                .hasMessageContaining("old does not say whether it is upgraded")
+                .hasMessageEndingWith("run proglog rebalance --without old --yes");
+
+        hasReported(NEW - 1);
+        assertThatThrownBy(() -> later.require(NEW, "this"))
+                .hasMessageContaining("old is of an earlier version");
+
+        register(NodeEntry.newBuilder().setBrokerId(3).setIsDraining(true));
+        assertThat(editor.gate().mayUse(NEW)).isTrue();
+    }
+
+    @Test
+    void aDrainingNodeCountsUntilItsReplicasHaveMoved() {
+        commit(Change.newBuilder().addPut(partition("old")));
+        register(NodeEntry.newBuilder().setIsDraining(true));
+        assertThat(later.mayUse(NEW)).isFalse();
+
+        commit(Change.newBuilder().addPut(partition("a").setRevision(1)));
+
+        assertThat(later.mayUse(NEW)).isTrue();
+    }
+
+    @Test
+    void anUpgradedNodeHoldsNothingBackWhileItIsDown() {
+        commit(Change.newBuilder().addPut(partition("old")));
+        hasReported(NEW);
+
+        assertThat(later.mayUse(NEW)).isTrue();
+    }
+
+    @Test
+    void noNodeHoldsBackAFormatThatIsInUse() {
+        commit(
+                Change.newBuilder()
+                        .addPut(partition("old").putSettings("cleanup.policy", "compact")));
+
+        assertThat(later.mayUse(ClusterFormat.SETTINGS)).isTrue();
+        assertThat(later.mayUse(ClusterFormat.SETTINGS + 1)).isFalse();
+    }
+
+    record Need(int format, Change.Builder change) {}
+
+    static Stream<Need> needs() {
+        var user = UserEntry.getDefaultInstance();
+        var group = GroupEntry.getDefaultInstance();
+        var clock = AgeClockState.getDefaultInstance();
+        return Stream.of(
+                new Need(
+                        2,
+                        Change.newBuilder()
+                                .addPut(partition("a").putSettings("cleanup.policy", "compact"))),
+                new Need(4, put(Registry.newBuilder().putUsers("u", user))),
+                new Need(5, put(Registry.newBuilder()).setFormat(5)),
+                new Need(7, put(Registry.newBuilder().putGroups("g", group))),
+                new Need(8, put(Registry.newBuilder().setAgeClock(clock))),
+                new Need(8, Change.newBuilder().addPut(partition("a").setFirstLeader("a"))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("needs")
+    void noCallerGetsAChangePastANodeThatCannotReadIt(Need need) {
+        hasReported(need.format() - 1);
+        Change change = need.change().build();
+
+        for (Runnable caller :
+                List.<Runnable>of(
+                        () -> editor.propose(change, Deadline.never()),
+                        () -> editor.converge("it", _ -> Optional.of(change), Deadline.never()))) {
+            assertThatThrownBy(caller::run)
+                    .hasMessageContaining("old is of an earlier version")
+                    .extracting(failure -> Status.fromThrowable(failure).getCode())
+                    .isEqualTo(Status.Code.FAILED_PRECONDITION);
+        }
+        assertThat(raft.proposals).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("needs")
+    void aChangeNeedsNoMoreThanItsFormat(Need need) {
+        hasReported(need.format());
+
+        editor.propose(need.change().build(), Deadline.never());
+
+        assertThat(raft.proposals).hasValue(1);
+    }
+}

@@ -1,0 +1,114 @@
+package proglog.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.Background;
+import proglog.cluster.v1.ClusterGrpc;
+import proglog.cluster.v1.SavePositionRequest;
+import proglog.consensus.PeerNetwork;
+import proglog.consensus.ReplicatedNode;
+import proglog.loadbalance.Proglog;
+import proglog.logs.v1.ListLogsRequest;
+import proglog.logs.v1.LogInfo;
+import proglog.logs.v1.LogsGrpc;
+import proglog.named.v1.BalancerGrpc;
+import proglog.named.v1.ExpiryGrpc;
+import proglog.named.v1.NodeReport;
+import proglog.named.v1.NodesGrpc;
+import proglog.named.v1.RebalanceRequest;
+import proglog.named.v1.RebalanceRequest.Step;
+import proglog.named.v1.ReportRequest;
+import proglog.named.v1.SetHoldRequest;
+import proglog.observability.Telemetry;
+import proglog.security.MutualTls;
+
+/// The fourth node of a cluster reads only format 7. It is down, and so is no voter.
+@Tag("cluster")
+final class AbsentOldNodeTest {
+
+    private static final List<String> UPGRADED = List.of("a", "b", "c");
+
+    private static final class OfFormat7 extends NodesGrpc.NodesImplBase {
+
+        @Override
+        public void report(ReportRequest request, StreamObserver<NodeReport> responses) {
+            responses.onNext(NodeReport.newBuilder().setFormat(7).build());
+            responses.onCompleted();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void itHoldsFormat8BackUntilAnOperatorGivesItUp(@TempDir Path folder) throws IOException {
+        try (TestAgents agents = TestAgents.in(folder)) {
+            agents.startThree();
+            try (Proglog client = agents.connect("root")) {
+                joinAndFail(agents, client);
+                var hold = SetHoldRequest.newBuilder().setMillis(60_000).build();
+
+                savePositions(client, 1001); // the last would name its holder, in format 8
+
+                assertThat(isBornWithALeader(agents, client, "before")).isFalse();
+                assertThatThrownBy(() -> ExpiryGrpc.newBlockingStub(client.channel()).setHold(hold))
+                        .hasMessageContainingAll("old is of an earlier", "rebalance --without old");
+
+                for (Step step : List.of(Step.STEP_PLAN, Step.STEP_FIRST)) {
+                    var request = RebalanceRequest.newBuilder().addWithout("old").setStep(step);
+                    var _ =
+                            BalancerGrpc.newBlockingStub(client.channel())
+                                    .rebalance(request.build());
+                }
+
+                assertThat(isBornWithALeader(agents, client, "after")).isTrue();
+            }
+        }
+    }
+
+    private static void joinAndFail(TestAgents agents, Proglog client) throws IOException {
+        AgentConfig config = agents.config("old");
+        try (MutualTls peers = MutualTls.open(config.peer());
+                Telemetry telemetry = Telemetry.start(config.telemetry());
+                ReplicatedNode old =
+                        ReplicatedNode.join(config.node(), peers, telemetry, _ -> List.of());
+                PeerNetwork nodes = old.network().group("logs")) {
+            nodes.serve(new OfFormat7());
+            awaitVoters(agents, 4);
+            var formats = ListLogsRequest.newBuilder().setOnlyFormats(true).build();
+            Background.until(() ->
+                    LogsGrpc.newBlockingStub(client.channel())
+                                    .listLogs(formats)
+                                    .getFormatsOrDefault("old", -1)
+                            == 7);
+        }
+        awaitVoters(agents, 3);
+    }
+
+    private static void awaitVoters(TestAgents agents, int count) {
+        UPGRADED.forEach(
+                name -> Background.until(() -> agents.agent(name).log().nodes().size() == count));
+    }
+
+    private static void savePositions(Proglog client, int count) {
+        var cluster = ClusterGrpc.newBlockingStub(client.channel());
+        for (int number = 0; number < count; number++) {
+            var _ =
+                    cluster.savePosition(
+                            SavePositionRequest.newBuilder().setName("reader-" + number).build());
+        }
+    }
+
+    private static boolean isBornWithALeader(TestAgents agents, Proglog client, String topic)
+            throws IOException {
+        client.logs().create(topic);
+        LogInfo partition = TestLogs.awaitWhole(client, topic, 3);
+        return !TestLogs.tickets(TestLogs.directory(agents, "a", partition)).isEmpty();
+    }
+}
