@@ -92,6 +92,7 @@ final class LockedNode extends NodeImpl {
         if (hasStarted) {
             applied = AppliedPrefix.of(this);
             var group = (ReplicatorGroup) PrivateMember.REPLICATORS.get(this);
+            OfferRenewal.enable(group);
             PrivateMember.REPLICATORS.overrideResult(
                     this, PrivateMember.LAST_CONTACT, peer -> heardMillis(group, (PeerId) peer[0]));
             if (queues.isPresent()) { // JRaft's pool for the responses has a queue of 40 KiB

@@ -55,6 +55,13 @@ enum PrivateMember {
     BEGIN_PAUSE(jraft("core.Replicator"), "void block(long, int)"),
     END_PAUSE(jraft("core.Replicator"), "void unBlockAndSendNow(ThreadId)"),
 
+    // For OfferRenewal.
+    REPLICATOR_OPTIONS(jraft("core.ReplicatorGroupImpl"), "ReplicatorOptions commonOptions"),
+    REPLICATOR_CLIENT(jraft("option.ReplicatorOptions"), "RaftClientService raftRpcService"),
+    CONNECT(jraft("rpc.ClientService"), "boolean connect(Endpoint)"),
+    SNAPSHOT_READER(jraft("core.Replicator"), "SnapshotReader reader"),
+    GIVE_UP_CALLS(jraft("core.Replicator"), "void resetInflights()"),
+
     // For SharedQueues, PooledQueue and SparseRing.
     APPLY_THREAD(jraft("core.FSMCallerImpl"), "Thread fsmThread"),
     READ_TIMER(
@@ -141,7 +148,8 @@ enum PrivateMember {
         return Objects.requireNonNull(FOUND.get(this), declaration);
     }
 
-    /// The value of this field in `owner`. In a started node, only [#PAUSE_TIMER] may be null.
+    /// The value of this field in `owner`. In a started node, only [#PAUSE_TIMER] and
+    /// [#SNAPSHOT_READER] may be null.
     Object get(Object owner) {
         try {
             return ((Field) member()).get(owner);

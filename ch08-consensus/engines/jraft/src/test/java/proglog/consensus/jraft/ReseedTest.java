@@ -3,16 +3,22 @@ package proglog.consensus.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.Replicator.State;
+import com.alipay.sofa.jraft.util.ThreadId;
+import com.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
+import proglog.LoggedLines;
 import proglog.consensus.TestCluster;
 import proglog.consensus.TestNode;
 import proglog.consensus.jraft.ScriptedFollower.Call;
@@ -94,6 +100,59 @@ final class ReseedTest {
     }
 
     @Test
+    void aPauseThatEndsAfterALateHeartbeatRenewsTheOffer() {
+        assertRenewsTheOffer(() -> {
+            ThreadId replicator = replicator();
+            PrivateMember.BEGIN_PAUSE.call(replicator.lock(), Utils.nowMs(), 0); // it unlocks
+        });
+    }
+
+    @Test
+    void aRejectedHeartbeatAfterALateOneRenewsTheOffer() {
+        assertRenewsTheOffer(() -> follower.rejectsHeartbeats = true);
+    }
+
+    /// The leader probes the follower during a download, after a heartbeat has timed out.
+    private void assertRenewsTheOffer(Runnable probe) {
+        follower.loseEntries(); // so a probe needs the term of a released entry
+        CompletableFuture<Void> joined = joinBySnapshot();
+        Call offer = follower.offer(0);
+        follower.missesHeartbeats = true;
+        whileFetching(
+                offer,
+                () -> PrivateMember.REPLICATOR_STATE.get(replicator().getData()) == State.Probe);
+        follower.missesHeartbeats = false;
+        appendAndSnapshot();
+
+        try (LoggedLines logged = LoggedLines.of("com.alipay.sofa.jraft")) {
+            probe.run();
+            whileFetching(offer, () -> follower.offers.size() > 1 || hasStackTrace(logged));
+            assertThat(hasStackTrace(logged)).as("%s", logged.lines()).isFalse();
+        }
+
+        assertThat(follower.offer(1).offer().getMeta()).isEqualTo(offer.offer().getMeta());
+        follower.rejectsHeartbeats = false;
+        follower.missesHeartbeats = true;
+        int missed = follower.missedHeartbeats.get();
+        whileFetching(offer, () -> follower.missedHeartbeats.get() > missed + 1);
+        follower.missesHeartbeats = false;
+        follower.install(follower.offers.getLast());
+        TestNode.get(joined);
+        Background.until(() -> follower.offers.stream().noneMatch(follower::fetch));
+    }
+
+    private void whileFetching(Call offer, BooleanSupplier condition) {
+        Background.until(() -> {
+            assertThat(follower.fetch(offer)).as("the download goes on").isTrue();
+            return condition.getAsBoolean();
+        });
+    }
+
+    private static boolean hasStackTrace(LoggedLines logged) {
+        return logged.lines().stream().anyMatch(line -> line.startsWith("stack trace"));
+    }
+
+    @Test
     void theLeaderGoesOnAfterAnAppendIsRejectedWhileASnapshotIsInFlight() {
         electionTimeout = Duration.ofSeconds(10); // no held append times out
         cluster.found("a");
@@ -138,7 +197,16 @@ final class ReseedTest {
     }
 
     private ReleasedEntries released() {
+        return ReleasedEntries.of(raft());
+    }
+
+    private ThreadId replicator() {
+        var group = (ReplicatorGroup) PrivateMember.REPLICATORS.get(raft());
+        return group.getReplicator(JRaftOptions.peer(follower.node()));
+    }
+
+    private NodeImpl raft() {
         var leader = JRaftOptions.peer(cluster.leader().node());
-        return ReleasedEntries.of((NodeImpl) NodeManager.getInstance().get("ours", leader));
+        return (NodeImpl) NodeManager.getInstance().get("ours", leader);
     }
 }

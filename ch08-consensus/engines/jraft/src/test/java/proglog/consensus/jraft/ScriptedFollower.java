@@ -53,6 +53,7 @@ final class ScriptedFollower implements AutoCloseable {
     final AtomicInteger missedHeartbeats = new AtomicInteger();
     volatile boolean holdsAppends;
     volatile boolean missesHeartbeats;
+    volatile boolean rejectsHeartbeats;
 
     private final PeerNetwork network;
     private long lastIndex; // guarded by this
@@ -105,7 +106,9 @@ final class ScriptedFollower implements AutoCloseable {
     /// Accepts the entries if they continue its log, and rejects them otherwise.
     synchronized void append(Call call) {
         var request = (AppendEntriesRequest) call.request().message();
-        boolean fits = request.getPrevLogIndex() <= lastIndex;
+        boolean fits =
+                request.getPrevLogIndex() <= lastIndex
+                        && (!rejectsHeartbeats || RpcFrame.isAppend(request));
         if (fits) {
             lastIndex = Math.max(lastIndex, request.getPrevLogIndex() + request.getEntriesCount());
         }
