@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import proglog.BackgroundThread;
 import proglog.Bytes;
 import proglog.OutcomeUnknownException;
@@ -41,6 +44,7 @@ final class ScriptedNode {
     private volatile boolean hasMajority = true;
     private volatile Optional<NodeReport> ofPeer = Optional.empty();
     private final AtomicReference<Runnable> atBarrier = new AtomicReference<>(() -> {});
+    private final List<String> silentVoters = new CopyOnWriteArrayList<>();
     private long index; // guarded by this
 
     ScriptedNode(PeerNetwork network, Path data) {
@@ -112,7 +116,9 @@ final class ScriptedNode {
             case "leadership" -> new Leadership(1, Optional.empty(), true);
             case "obstacle" -> Optional.empty();
             case "nodes" ->
-                    ofPeer.map(_ -> new ClusterNode(reporter, address, address)).stream().toList();
+                    Stream.concat(ofPeer.map(_ -> reporter).stream(), silentVoters.stream())
+                            .map(name -> new ClusterNode(name, address, address))
+                            .toList();
             case "barrier" -> {
                 Objects.requireNonNull(atBarrier.getAndSet(() -> {})).run();
                 yield hasMajority
@@ -167,6 +173,11 @@ final class ScriptedNode {
     /// Lets the node apply what `catchingUp` commits only when it next catches up.
     void atNextBarrier(Runnable catchingUp) {
         atBarrier.set(catchingUp);
+    }
+
+    /// Makes the node `name` a voter of the default log. It never reports.
+    void joins(String name) {
+        silentVoters.add(name);
     }
 
     void hasMajority(boolean has) {
