@@ -213,6 +213,7 @@ final class AdminPortContentTest {
 
         // The server may count a call after its client has the answer.
         Background.until(() -> get("/metrics").body().contains("OUT_OF_RANGE"));
+        Background.until(() -> series().contains("proglog_node_disk_size_bytes")); // once measured
         assertThat(series()).containsAll(released);
     }
 
