@@ -244,7 +244,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                 () -> {
                     if (request.getOnlyFormats()) {
                         return ListLogsResponse.newBuilder()
-                                .putAllFormats(node.reports().formatsOfAll())
+                                .putAllFormats(node.gate().formats())
                                 .addAllNotes(node.notes())
                                 .build();
                     }
