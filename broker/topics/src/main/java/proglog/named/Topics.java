@@ -136,6 +136,7 @@ public final class Topics {
     public void announce(String address, List<ListenerReport> listeners) {
         node.reports().addresses().announce(listeners);
         node.kafkaAddress().set(address);
+        node.reports().poll(); // an idle node knows no members, and so could not store its id
         node.link().wakeUp();
     }
 
