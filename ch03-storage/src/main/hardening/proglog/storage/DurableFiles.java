@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
-import java.util.stream.Stream;
 
 /// Changes files and directories so that a power failure does not undo the change.
 ///
@@ -115,20 +113,12 @@ public final class DurableFiles {
         replace(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Deletes `directory` and the files in it, if it exists.
+    /// Deletes `directory` and all that is in it, if it exists.
     public static void deleteDirectory(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
+        if (PortableFiles.exists(directory)) {
+            PortableFiles.deleteTree(directory);
+            syncDirectory(parent(directory));
         }
-        List<Path> files;
-        try (Stream<Path> listed = Files.list(directory)) {
-            files = listed.toList();
-        }
-        for (Path file : files) {
-            PortableFiles.delete(file);
-        }
-        Files.delete(directory);
-        syncDirectory(parent(directory));
     }
 
     /// Makes sure that the disk has what an earlier process wrote to `file`, from the position

@@ -1,13 +1,20 @@
 package proglog.storage;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.CopyOption;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import proglog.Deadline;
 
 /// Renames and deletes files in a way that works on every system. It syncs nothing: see
@@ -84,6 +91,39 @@ public final class PortableFiles {
         Path file = Path.of(name).toAbsolutePath();
         boolean isOntoDirectory = failure.getOtherFile() != null && Files.isDirectory(file);
         return !isOntoDirectory && Files.isWritable(file.resolveSibling(""));
+    }
+
+    /// Whether `file` exists. Unlike [Files#exists], it fails if the disk does not tell.
+    public static boolean exists(Path file) throws IOException {
+        try {
+            var _ = Files.readAttributes(file, BasicFileAttributes.class);
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    /// The names in `directory`; none if it does not exist. Unlike [java.io.File#list], it fails if
+    /// the disk does not tell all of them.
+    public static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> String.valueOf(file.getFileName())).toList();
+        } catch (NoSuchFileException | NotDirectoryException _) {
+            return List.of();
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
+        }
+    }
+
+    /// Deletes `tree`, a file or a directory with all that is in it, if it exists. It follows no
+    /// symbolic link.
+    public static void deleteTree(Path tree) throws IOException {
+        if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) { // if in doubt, the deletion fails
+            for (String name : names(tree)) {
+                deleteTree(tree.resolve(name));
+            }
+        }
+        var _ = delete(tree);
     }
 
     /// Like [Files#deleteIfExists], and retries. This process must have unmapped the file.

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The effects of [DurableFiles] that can be tested without a power cut.
@@ -85,6 +88,32 @@ final class DurableFilesTest {
         LostWrites.rewrite(file);
 
         assertThat(file).hasBinaryContent(content);
+    }
+
+    @Test
+    void deletesATreeOrAFileAnyNumberOfTimes() throws IOException {
+        Files.createFile(Files.createDirectories(folder.resolve("tree/branch")).resolve("leaf"));
+        Files.createFile(folder.resolve("file"));
+
+        for (String name : List.of("tree", "tree", "file")) {
+            DurableFiles.deleteDirectory(folder.resolve(name));
+        }
+
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS) // where a symbolic link needs a privilege
+    void deletesASymbolicLinkAndNotItsTarget() throws IOException {
+        Path kept =
+                Files.createFile(Files.createDirectory(folder.resolve("other")).resolve("kept"));
+        Path tree = Files.createDirectory(folder.resolve("tree"));
+        Files.createSymbolicLink(tree.resolve("link"), kept.getParent());
+
+        DurableFiles.deleteDirectory(tree);
+
+        assertThat(tree).doesNotExist();
+        assertThat(kept).exists();
     }
 
     @Test

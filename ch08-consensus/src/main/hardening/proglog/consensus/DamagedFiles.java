@@ -1,5 +1,6 @@
 package proglog.consensus;
 
+import proglog.storage.PortableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,20 +79,10 @@ record DamagedFiles(Path directory) {
     /// those that were set aside before.
     Path setAside() throws IOException {
         if (!hasConflict()) {
-            deleteAside();
+            PortableFiles.deleteTree(aside());
         }
         DurableFiles.createDirectories(unfinished());
         return move();
-    }
-
-    private void deleteAside() throws IOException {
-        if (Files.exists(aside())) {
-            try (Stream<Path> files = Files.walk(aside())) {
-                for (Path file : files.toList().reversed()) {
-                    Files.delete(file);
-                }
-            }
-        }
     }
 
     /// Finishes [#setAside], if a crash has interrupted it.

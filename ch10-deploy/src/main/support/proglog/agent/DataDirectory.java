@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.storage.PortableFiles;
 
 /// A node's data directory. Immutable.
 record DataDirectory(Path path) {
@@ -84,19 +85,11 @@ record DataDirectory(Path path) {
         try (Stream<Path> entries = Files.list(path)) {
             for (Path entry : entries.sorted(Comparator.comparing(Files::isRegularFile)).toList()) {
                 if (!entry.endsWith("lost+found")) {
-                    delete(entry);
+                    PortableFiles.deleteTree(entry);
                 }
             }
         } catch (IOException | UncheckedIOException other) {
             failure.addSuppressed(other);
-        }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        try (Stream<Path> files = Files.walk(tree)) {
-            for (Path file : files.toList().reversed()) {
-                Files.delete(file);
-            }
         }
     }
 

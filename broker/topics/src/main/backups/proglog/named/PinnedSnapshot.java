@@ -3,18 +3,15 @@ package proglog.named;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.stream.Stream;
 import proglog.LogUnavailableException;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.named.v1.ReadPinnedResponse;
+import proglog.storage.PortableFiles;
 
 /// The snapshot of a replica that a backup reads once, from its first byte to its last.
 /// Thread-safe.
@@ -85,21 +82,6 @@ final class PinnedSnapshot {
     }
 
     synchronized void delete() throws IOException {
-        delete(folder);
-    }
-
-    /// Deletes `folder` and its files without a sync, since the next start deletes what is left.
-    static void delete(Path folder) throws IOException {
-        // Not File.listFiles, which hides the reason of a failure, such as a lack of descriptors.
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (NoSuchFileException | NotDirectoryException _) {
-            // It is deleted already, or is a stray file.
-        } catch (UncheckedIOException unreadable) {
-            throw unreadable.getCause();
-        }
-        Files.deleteIfExists(folder);
+        PortableFiles.deleteTree(folder); // without a sync: the next start deletes what is left
     }
 }

@@ -35,6 +35,7 @@ import proglog.named.v1.PinRequest;
 import proglog.named.v1.PinResponse;
 import proglog.named.v1.ReadPinnedRequest;
 import proglog.named.v1.ReadPinnedResponse;
+import proglog.storage.PortableFiles;
 
 /// This node's part in the backups that are running: it holds back proposals, and keeps snapshots
 /// of its replicas in the directory `pinned`. Thread-safe.
@@ -75,7 +76,7 @@ final class PinnedSnapshots extends BackupCallsGrpc.BackupCallsImplBase {
         linkers.allowCoreThreadTimeOut(true);
         try {
             for (File left : Objects.requireNonNullElse(root.toFile().listFiles(), new File[0])) {
-                PinnedSnapshot.delete(left.toPath());
+                PortableFiles.deleteTree(left.toPath());
             }
         } catch (IOException failure) {
             logger.warn("the snapshots in {} cannot be deleted: {}", root, failure.toString());
@@ -173,7 +174,7 @@ final class PinnedSnapshots extends BackupCallsGrpc.BackupCallsImplBase {
                 share.put(log, snapshot);
                 return snapshot;
             } catch (IOException | RuntimeException failure) {
-                PinnedSnapshot.delete(folder);
+                PortableFiles.deleteTree(folder);
                 throw failure;
             }
         } catch (IOException failure) {

@@ -2,6 +2,7 @@ package proglog.named;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import proglog.storage.PortableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -286,15 +287,15 @@ record ReplicaFiles(Path directory) {
     /// Leaves no directory. One with a log, or a snapshot of a lost one, is kept as [#aside].
     void setAside() throws IOException {
         if (hasLog() || !names("snapshots").isEmpty()) {
-            delete(aside());
+            PortableFiles.deleteTree(aside());
             DurableFiles.rename(directory, aside());
         }
-        delete(directory);
+        PortableFiles.deleteTree(directory);
     }
 
     void delete() throws IOException {
         deleteTicket(); // first: what is left then is no replica
-        delete(directory);
+        PortableFiles.deleteTree(directory);
     }
 
     private void deleteTicket() throws IOException {
@@ -305,17 +306,7 @@ record ReplicaFiles(Path directory) {
     }
 
     void deleteAside() throws IOException {
-        delete(aside());
-    }
-
-    private static void delete(Path tree) throws IOException {
-        if (Files.exists(tree)) {
-            try (Stream<Path> files = Files.walk(tree)) {
-                for (Path file : files.toList().reversed()) {
-                    Files.delete(file);
-                }
-            }
-        }
+        PortableFiles.deleteTree(aside());
     }
 
     /// Whether the disk or the files have caused `failure`. Such faults have metrics of their own.

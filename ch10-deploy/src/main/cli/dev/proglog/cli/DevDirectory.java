@@ -12,10 +12,11 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
+import proglog.storage.PortableFiles;
 
 /// The data directory of `proglog dev`. Its marker file tells it from a directory of `serve`, which
 /// must never be opened without TLS and the ACL, and is locked while the node runs. The marker is
@@ -88,14 +89,14 @@ record DevDirectory(Path path, FileChannel marker, boolean isTemporary) implemen
 
     /// Deletes `tree` if it exists. A marker outlasts the other files, in case of a kill.
     static void delete(Path tree) throws IOException {
-        try (Stream<Path> files = Files.exists(tree) ? Files.walk(tree) : Stream.empty()) {
-            Comparator<Path> order =
-                    Comparator.comparing(file -> file.equals(tree) || file.endsWith(MARKER));
-            for (Path file :
-                    files.sorted(order.thenComparing(Comparator.reverseOrder())).toList()) {
-                Files.deleteIfExists(file);
+        if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
+            for (String name : PortableFiles.names(tree)) {
+                if (!name.equals(MARKER)) {
+                    PortableFiles.deleteTree(tree.resolve(name));
+                }
             }
         }
+        PortableFiles.deleteTree(tree);
     }
 
     @Override

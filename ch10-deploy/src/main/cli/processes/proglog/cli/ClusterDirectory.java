@@ -1,18 +1,15 @@
 package proglog.cli;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import proglog.kafka.UsersFile;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// The directory of a local cluster. Immutable.
 ///
@@ -101,29 +98,10 @@ record ClusterDirectory(Path path) {
         for (LocalNode node : nodesWithFiles()) {
             NodeSearch.requireUnused(node);
         }
-        Files.walkFileTree(
-                path,
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                            throws IOException {
-                        if (!file.equals(lock())) {
-                            Files.delete(file);
-                        }
-                        return FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult postVisitDirectory(
-                            Path directory, @Nullable IOException failure) throws IOException {
-                        if (failure != null) {
-                            throw failure;
-                        }
-                        if (!directory.equals(path)) {
-                            Files.delete(directory);
-                        }
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
+        for (String name : PortableFiles.names(path)) {
+            if (!path.resolve(name).equals(lock())) {
+                PortableFiles.deleteTree(path.resolve(name));
+            }
+        }
     }
 }
