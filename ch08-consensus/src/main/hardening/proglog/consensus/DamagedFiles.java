@@ -1,6 +1,5 @@
 package proglog.consensus;
 
-import proglog.storage.PortableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import proglog.Bytes;
 import proglog.consensus.engine.DirectoryOwner;
 import proglog.consensus.rejoin.Rejoin;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// Sets the files of a node aside, so that its disk counts as empty. Immutable, but for the files.
 ///
@@ -46,8 +46,8 @@ record DamagedFiles(Path directory) {
     }
 
     /// Whether the engine has noted a conflict.
-    boolean hasConflict() {
-        return Files.exists(directory.resolve(DirectoryOwner.CONFLICT_NOTE));
+    boolean hasConflict() throws IOException {
+        return PortableFiles.exists(directory.resolve(DirectoryOwner.CONFLICT_NOTE));
     }
 
     /// Deletes the note of a conflict. The engine finds the conflict again if it remains.
@@ -70,7 +70,7 @@ record DamagedFiles(Path directory) {
         Path note =
                 directory.resolve(
                         hasConflict() ? DirectoryOwner.CONFLICT_NOTE : DirectoryOwner.DAMAGE_NOTE);
-        return Files.exists(note)
+        return PortableFiles.exists(note)
                 ? Optional.of(Bytes.wrap(Files.readAllBytes(note)).toUtf8().strip())
                 : Optional.empty();
     }
@@ -87,7 +87,7 @@ record DamagedFiles(Path directory) {
 
     /// Finishes [#setAside], if a crash has interrupted it.
     void finish() throws IOException {
-        if (Files.exists(unfinished())) {
+        if (PortableFiles.exists(unfinished())) {
             var _ = move();
         }
     }
@@ -99,7 +99,7 @@ record DamagedFiles(Path directory) {
         }
         DurableFiles.syncDirectory(directory);
         Path target = aside();
-        if (Files.exists(unfinished().resolve(DirectoryOwner.CONFLICT_NOTE))) {
+        if (PortableFiles.exists(unfinished().resolve(DirectoryOwner.CONFLICT_NOTE))) {
             target =
                     Stream.iterate(1, number -> number + 1)
                             .map(number -> directory.resolve("conflict-" + number))

@@ -17,6 +17,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import proglog.Bytes;
+import proglog.storage.PortableFiles;
 
 /// Finds the records that have a later record with the same key, in a fixed amount of heap and in
 /// linear time. The caller numbers the records from 0 on. Not thread-safe.
@@ -160,7 +161,7 @@ final class Superseded implements AutoCloseable {
         spill();
         int level = depth;
         for (int file = 0; file < FILES; file++) {
-            if (Files.exists(path(level, file))) {
+            if (PortableFiles.exists(path(level, file))) {
                 depth = level + 1;
                 hasSpilled = false;
                 putAll(path(level, file));

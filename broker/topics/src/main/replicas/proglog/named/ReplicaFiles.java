@@ -54,22 +54,18 @@ record ReplicaFiles(Path directory) {
 
     /// The ids of the partitions of which `data` has files.
     static List<Long> ids(Path data) throws IOException {
-        if (!Files.isDirectory(root(data))) {
-            return List.of();
-        }
-        try (Stream<Path> all = Files.list(root(data))) {
-            return all.map(path -> String.valueOf(path.getFileName()).replace(ASIDE, ""))
-                    .filter(name -> name.matches("[0-9a-f]{16}"))
-                    .map(HexFormat::fromHexDigitsToLong)
-                    .distinct()
-                    .toList();
-        }
+        return PortableFiles.names(root(data)).stream()
+                .map(name -> name.replace(ASIDE, ""))
+                .filter(name -> name.matches("[0-9a-f]{16}"))
+                .map(HexFormat::fromHexDigitsToLong)
+                .distinct()
+                .toList();
     }
 
     /// Syncs the names of all replicas in `data` at once.
     static void syncRoot(Path data) {
         try {
-            if (Files.isDirectory(root(data))) {
+            if (PortableFiles.exists(root(data))) {
                 DurableFiles.syncDirectory(root(data));
             }
         } catch (IOException failure) {
@@ -160,7 +156,7 @@ record ReplicaFiles(Path directory) {
             return ticket;
         }
         Files.createFile(directory.resolve(TICKET + "-" + ticket));
-        if (Files.exists(directory.resolve("log"))) {
+        if (has("log")) {
             complete(partition);
         } else {
             new BlankFiles(directory).create();
@@ -180,8 +176,8 @@ record ReplicaFiles(Path directory) {
     /// Whether the replica has stored neither an entry nor a vote since it got its ticket.
     boolean isUnopened() {
         // A born replica has its vote from the start, and would begin in term 0 without it.
-        return Files.exists(directory.resolve(UNOPENED))
-                || (Files.exists(directory.resolve("vote"))
+        return has(UNOPENED)
+                || (has("vote")
                         && new BlankFiles(directory).areComplete());
     }
 
@@ -193,7 +189,7 @@ record ReplicaFiles(Path directory) {
 
     /// Whether the files are known to be those of the last partition with a formerly shared id.
     boolean isSeparated() {
-        return Files.exists(directory.resolve(SEPARATED));
+        return has(SEPARATED);
     }
 
     void markSeparated() throws IOException {
@@ -212,20 +208,28 @@ record ReplicaFiles(Path directory) {
         return !names("log").isEmpty();
     }
 
+    // What cannot be read is not lost, so it must not be replaced.
     private List<String> names(String subdirectory) {
-        Path path = directory.resolve(subdirectory);
-        String[] names = path.toFile().list();
-        if (names == null && Files.isDirectory(path)) { // not lost, so it must not be replaced
-            throw new UncheckedIOException(new IOException(path + " cannot be read"));
+        try {
+            return PortableFiles.names(directory.resolve(subdirectory));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
-        return names == null ? List.of() : List.of(names);
+    }
+
+    private boolean has(String name) {
+        try {
+            return PortableFiles.exists(directory.resolve(name));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /// Fails with [CorruptLogException] if the log has entries but the vote is gone: Raft stores a
     /// term before any entry of it, and without the file it could vote twice in that term.
     void requireVote(ConsensusConfig config) throws IOException {
         if (hasLog()
-                && Files.notExists(directory.resolve("vote"))
+                && !has("vote")
                 && new NodeFiles(directory).lastEntry(config).index() > 0) {
             throw new CorruptLogException("its file 'vote' is missing");
         }
@@ -242,13 +246,13 @@ record ReplicaFiles(Path directory) {
     boolean hasDamageNote() throws IOException {
         Path note = directory.resolve(DirectoryOwner.DAMAGE_NOTE);
         // An earlier version takes the entries of a later one for corruption.
-        return Files.exists(note)
+        return PortableFiles.exists(note)
                 && !ClusterFormat.isTooNew(new String(Files.readAllBytes(note), UTF_8));
     }
 
     /// Whether the engine has noted that the leader lacks entries that are committed here.
     boolean hasConflictNote() {
-        return Files.exists(directory.resolve(DirectoryOwner.CONFLICT_NOTE));
+        return has(DirectoryOwner.CONFLICT_NOTE);
     }
 
     /// Whether the node in `data` has files of its default log that were set aside for a conflict.
@@ -277,7 +281,7 @@ record ReplicaFiles(Path directory) {
     private Path keepForGood(Path source) throws IOException {
         for (int number = 1; ; number++) {
             Path target = directory.resolveSibling(directory.getFileName() + ".conflict-" + number);
-            if (!Files.exists(target)) {
+            if (!PortableFiles.exists(target)) {
                 DurableFiles.rename(source, target);
                 return target;
             }

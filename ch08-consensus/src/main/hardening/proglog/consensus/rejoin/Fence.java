@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// Rejects the Raft calls of other nodes while this node may not vote: a fenced node grants no vote
 /// and acknowledges no entry. Thread-safe.
@@ -36,7 +37,7 @@ final class Fence implements ServerInterceptor {
     /// Whether the disk holds no state that the cluster counts on. The node may have had another
     /// disk that did.
     boolean isDiskEmpty() throws IOException {
-        if (!Files.exists(directory) || Files.exists(marker())) {
+        if (!PortableFiles.exists(directory) || PortableFiles.exists(marker())) {
             return true;
         }
         try (Stream<Path> files = Files.list(directory)) {
@@ -51,7 +52,7 @@ final class Fence implements ServerInterceptor {
 
     /// Writes the marker.
     void mark() throws IOException {
-        if (!Files.exists(marker())) {
+        if (!PortableFiles.exists(marker())) {
             DurableFiles.createDirectories(directory);
             Files.createFile(marker());
         }
@@ -63,7 +64,7 @@ final class Fence implements ServerInterceptor {
     /// its vote after the next start.
     void lift() throws IOException {
         Files.deleteIfExists(marker());
-        if (Files.exists(directory)) {
+        if (PortableFiles.exists(directory)) {
             DurableFiles.syncDirectory(directory);
         }
         raised.countDown();

@@ -1,10 +1,12 @@
 package proglog.consensus.engine;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// The node that owns a data directory. A file in the directory names the owner, so that no other
 /// node starts with the owner's votes and entries. Immutable.
@@ -44,13 +46,17 @@ public record DirectoryOwner(String clusterId, String nodeName) {
 
     /// Whether `directory` has the file that names its owner.
     public static boolean isWritten(Path directory) {
-        return Files.exists(directory.resolve(NAME));
+        try {
+            return PortableFiles.exists(directory.resolve(NAME));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /// Reads the owner of `directory`. Fails if it has none.
     public static DirectoryOwner read(Path directory) throws IOException {
         Path file = directory.resolve(NAME);
-        if (!Files.exists(file)) {
+        if (!PortableFiles.exists(file)) {
             throw new IOException("%s holds no node's data".formatted(directory));
         }
         List<String> lines = Files.readAllLines(file);

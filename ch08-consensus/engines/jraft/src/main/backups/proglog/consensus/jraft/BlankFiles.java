@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Set;
 import proglog.consensus.engine.DirectoryOwner;
+import proglog.storage.PortableFiles;
 
 /// The files of a member of a group that is born with a leader, until it has stored an entry or a
 /// vote. Immutable, but for the files.
@@ -29,12 +30,16 @@ public record BlankFiles(Path directory) {
 
     /// Whether the member's log and vote have nothing that [#create] does not make.
     public boolean areAll() {
-        String[] names = LogFiles.current(directory).toFile().list();
-        return names != null
-                && storeBytes() <= HEADER_BYTES
-                && OF_LOG.containsAll(Set.of(names))
-                && bytes(StableStore.file(directory)) == 0
-                && !DirectoryOwner.isWritten(directory);
+        Path log = LogFiles.current(directory);
+        try {
+            return PortableFiles.exists(log)
+                    && storeBytes() <= HEADER_BYTES
+                    && OF_LOG.containsAll(PortableFiles.names(log))
+                    && bytes(StableStore.file(directory)) == 0
+                    && !DirectoryOwner.isWritten(directory);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /// Whether they [are all][#areAll], and the log is complete.

@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
 import proglog.consensus.jraft.CommittedPrefix.Applied;
+import proglog.storage.PortableFiles;
 
 /// The last entry on this disk that is known to be committed, also after a restart. Thread-safe.
 ///
@@ -49,7 +50,8 @@ final class CommitMark implements AutoCloseable {
     /// Reads the mark of the node that keeps `log` in `directory`.
     static CommitMark open(Path directory, RaftLog log) throws IOException {
         Path file = directory.resolve("commit");
-        Applied found = Files.exists(file) ? decode(Files.readAllBytes(file)) : Applied.NONE;
+        Applied found =
+                PortableFiles.exists(file) ? decode(Files.readAllBytes(file)) : Applied.NONE;
         boolean isInLog = log.term(found.index()) == found.term();
         return new CommitMark(file, log, isInLog ? found : Applied.NONE);
     }

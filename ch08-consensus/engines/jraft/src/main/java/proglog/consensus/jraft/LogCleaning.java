@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import proglog.CorruptLogException;
 import proglog.consensus.Consensus;
+import proglog.storage.PortableFiles;
 import proglog.storage.SealedStore;
 import proglog.storage.SegmentInfo;
 
@@ -176,7 +177,7 @@ public final class LogCleaning {
         private boolean isStale(Path snapshot, boolean isCompacted, long firstIndex)
                 throws IOException {
             Path linked = snapshot.resolve(SealedStore.NAME);
-            if (isCompacted != Files.exists(linked)) {
+            if (isCompacted != PortableFiles.exists(linked)) {
                 return true;
             }
             try {

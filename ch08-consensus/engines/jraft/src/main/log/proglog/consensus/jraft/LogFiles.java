@@ -8,6 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import proglog.LogUnavailableException;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 import proglog.storage.SegmentInfo;
 import proglog.storage.SegmentedLog;
 import proglog.storage.SegmentedLogConfig;
@@ -108,8 +109,8 @@ final class LogFiles implements AutoCloseable {
     }
 
     private static void recover(Path directory) throws IOException {
-        if (!Files.exists(current(directory)) && Files.exists(old(directory))) {
-            if (Files.exists(staged(directory))) {
+        if (!PortableFiles.exists(current(directory)) && PortableFiles.exists(old(directory))) {
+            if (PortableFiles.exists(staged(directory))) {
                 DurableFiles.rename(staged(directory), current(directory));
             } else {
                 DurableFiles.rename(old(directory), current(directory));

@@ -183,7 +183,7 @@ final class LogFront implements AutoCloseable {
 
     private void carryOver(Path staged, long firstOffset) throws IOException {
         Path other = staged.resolve(SealedStore.NAME);
-        long needed = Files.exists(other) ? end(other) + 1 : firstOffset;
+        long needed = PortableFiles.exists(other) ? end(other) + 1 : firstOffset;
         if (compacted.filter(own -> own.offsets().next() >= needed).isPresent()) {
             Files.deleteIfExists(other);
             Files.createLink(other, file);

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
@@ -15,6 +14,7 @@ import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 import proglog.storage.SegmentedLog;
 
 /// The log of a received snapshot, which is checked before it replaces this node's log.
@@ -42,10 +42,7 @@ final class StagedLog {
         this.files = files;
         this.log = log;
         Path snapshots = files.directory().resolve(SNAPSHOTS);
-        try (Stream<Path> found =
-                Files.isDirectory(snapshots) ? Files.list(snapshots) : Stream.empty()) {
-            this.inherited = found.map(Path::getFileName).toList();
-        }
+        this.inherited = PortableFiles.names(snapshots).stream().map(Path::of).toList();
     }
 
     /// Builds and syncs a log from the files `names` in `source`, up to the entry at `index`.

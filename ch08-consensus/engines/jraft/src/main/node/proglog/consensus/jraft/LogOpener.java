@@ -1,13 +1,13 @@
 package proglog.consensus.jraft;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.function.Function;
 import proglog.Bytes;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Measure;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// Opens the Raft log of a node that is about to start, and checks it.
 final class LogOpener {
@@ -20,7 +20,7 @@ final class LogOpener {
         // An earlier process may have renamed the last snapshot without a sync. JRaft deletes the
         // older snapshots, so that rename must be durable.
         SnapshotDirectory snapshots = SnapshotDirectory.of(config.directory());
-        if (!Files.isDirectory(snapshots.path())) {
+        if (!PortableFiles.exists(snapshots.path())) {
             DurableFiles.createDirectories(snapshots.path());
         } else if (snapshots.last().isPresent()) {
             DurableFiles.syncDirectory(snapshots.path());

@@ -18,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.consensus.ClusterNode;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// Makes a stopped node the only voter of its cluster. Immutable, except for the files.
 record OnlyVoter(RaftLog log, StableStore votes, ClusterNode self) {
@@ -66,7 +67,8 @@ record OnlyVoter(RaftLog log, StableStore votes, ClusterNode self) {
     /// recorded.
     void move(Path directory, Optional<String> first) throws IOException {
         Path file = directory.resolve(ADDRESS);
-        String former = Files.exists(file) ? Files.readString(file).strip() : first.orElse("");
+        String former =
+                PortableFiles.exists(file) ? Files.readString(file).strip() : first.orElse("");
         if (former.equals(self.raftAddress())) {
             return;
         }

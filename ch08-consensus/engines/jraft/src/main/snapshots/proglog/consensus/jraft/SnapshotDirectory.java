@@ -2,11 +2,10 @@ package proglog.consensus.jraft;
 
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
+import proglog.storage.PortableFiles;
 
 /// The directory in which JRaft keeps a directory for each snapshot of a node. Immutable.
 record SnapshotDirectory(Path path) {
@@ -24,13 +23,10 @@ record SnapshotDirectory(Path path) {
     }
 
     Optional<Path> last() throws IOException {
-        if (!Files.isDirectory(path)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> listed = Files.list(path)) {
-            return listed.filter(one -> one.getFileName().toString().matches(PREFIX + "\\d+"))
-                    .max(Comparator.comparingLong(SnapshotDirectory::index));
-        }
+        return PortableFiles.names(path).stream()
+                .filter(name -> name.matches(PREFIX + "\\d+"))
+                .map(path::resolve)
+                .max(Comparator.comparingLong(SnapshotDirectory::index));
     }
 
     private static long index(Path snapshot) {

@@ -64,12 +64,12 @@ final class StableStore implements RaftMetaStorage {
     /// Creates the store of a node that begins with [Vote#BORN], unless `directory` has a vote.
     static void createBorn(Path directory, Sync names) throws IOException {
         Path file = file(directory);
-        if (Files.notExists(file)) {
+        if (!PortableFiles.exists(file)) {
             Files.write(previous(file), new byte[ROOM_BYTES]);
             Files.createFile(file);
         }
         names.run();
-        if (file.toFile().length() == 0) {
+        if (length(file) == 0) {
             allocate(room(file));
         }
     }
@@ -84,11 +84,11 @@ final class StableStore implements RaftMetaStorage {
         }
         Path file = file(directory);
         Optional<byte[]> found =
-                Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+                PortableFiles.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
         // After a power cut during the first vote, some file systems show zeros.
         boolean isBorn =
                 found.filter(StableStore::areZeros).isPresent()
-                        && Files.exists(previous(file))
+                        && PortableFiles.exists(previous(file))
                         && !Files.isSameFile(file, previous(file))
                         && areZeros(Files.readAllBytes(previous(file)));
         Vote vote =
@@ -96,7 +96,7 @@ final class StableStore implements RaftMetaStorage {
                         ? Vote.BORN
                         : found.map(bytes -> Vote.decode(bytes, file)).orElse(Vote.NEVER);
         boolean hasVoted = found.isPresent() && !isBorn;
-        if (Files.notExists(room(file))) { // an earlier process may have crashed before its sync
+        if (!PortableFiles.exists(room(file))) { // an earlier process may have crashed before its sync
             if (hasVoted) {
                 var _ = DurableFiles.repairLostWrites(file, 0);
             }
@@ -105,6 +105,10 @@ final class StableStore implements RaftMetaStorage {
         StableStore store = new StableStore(file, vote, isBorn);
         store.reserve(hasVoted);
         return store;
+    }
+
+    private static long length(Path file) throws IOException {
+        return PortableFiles.exists(file) ? Files.size(file) : 0;
     }
 
     private static boolean areZeros(byte[] bytes) {
@@ -176,11 +180,11 @@ final class StableStore implements RaftMetaStorage {
     // A crash may have left the room under another name, or the vote under two.
     private void reserve(boolean hasVoted) throws IOException {
         Path previous = previous(file);
-        if (Files.exists(file) && Files.exists(previous) && Files.isSameFile(file, previous)) {
+        if (PortableFiles.exists(file) && PortableFiles.exists(previous) && Files.isSameFile(file, previous)) {
             Files.delete(previous);
         }
         for (Path left : hasVoted ? List.of(aside(file), previous) : List.of(aside(file))) {
-            if (Files.isRegularFile(left) && Files.notExists(room(file))) {
+            if (Files.isRegularFile(left) && !PortableFiles.exists(room(file))) {
                 PortableFiles.move(left, room(file), StandardCopyOption.ATOMIC_MOVE);
             }
         }
@@ -195,7 +199,7 @@ final class StableStore implements RaftMetaStorage {
 
     private static void allocate(Path room) {
         try {
-            if (room.toFile().length() == 0) {
+            if (length(room) == 0) {
                 Files.write(room, new byte[ROOM_BYTES]);
             }
         } catch (IOException e) { // then the next vote needs a free block
@@ -205,7 +209,7 @@ final class StableStore implements RaftMetaStorage {
 
     private void keepPrevious() {
         try {
-            if (Files.exists(file)) {
+            if (PortableFiles.exists(file)) {
                 Files.createLink(previous(file), file);
             }
         } catch (IOException e) { // then another block is reserved
@@ -225,7 +229,7 @@ final class StableStore implements RaftMetaStorage {
 
     private void write(Vote next) throws IOException {
         Path aside = aside(file);
-        if (Files.exists(room(file))) {
+        if (PortableFiles.exists(room(file))) {
             PortableFiles.move(room(file), aside, StandardCopyOption.ATOMIC_MOVE);
         }
         byte[] bytes = next.encode();
@@ -249,7 +253,7 @@ final class StableStore implements RaftMetaStorage {
 
     // A file that changes its length might reach the disk with the new bytes and the old length.
     private boolean overwrite(byte[] bytes) throws IOException {
-        long length = file.toFile().length();
+        long length = length(file);
         if (bytes.length > ROOM_BYTES || (length != bytes.length && !(isBorn && length == 0))) {
             return false;
         }
