@@ -2,6 +2,8 @@ package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.OffsetRange;
 import proglog.consensus.PeerNetwork;
@@ -90,18 +93,23 @@ final class BirthOnDiskTest {
         }
     }
 
-    // Each value names what a crash has left out, in the order in which the files are made.
+    // The creation syncs the replica's directory and then the log's, and does not sync its last two
+    // names. Each value names what a power cut before, between or after these syncs has lost.
+    static Stream<String> lostNames() {
+        return Stream.of(
+                        subsets("vote.room|log/.*", "snapshots", "vote", "vote.old", "log"),
+                        subsets("vote.room|log/.*index", "log/LOCK", "log/.*store"),
+                        subsets("nothing", "log/.*index", "vote.room"))
+                .flatMap(lost -> lost);
+    }
+
+    private static Stream<String> subsets(String always, String... names) {
+        return Sets.powerSet(ImmutableSet.copyOf(names)).stream()
+                .map(lost -> lost.stream().reduce(always, (one, other) -> one + "|" + other));
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "snapshots|vote.*|log.*",
-                "vote|vote.room|log.*",
-                "vote.room|log.*",
-                "vote.room|log/.*",
-                "vote.room|log/0.*",
-                "vote.room|log/.*index",
-                "vote.room"
-            })
+    @MethodSource("lostNames")
     void anInterruptedCreationIsCompletedUnderItsTicket(String missing) throws IOException {
         create(directory);
         long ticket = files.newTicket(partition);

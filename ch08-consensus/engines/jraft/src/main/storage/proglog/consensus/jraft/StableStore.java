@@ -64,12 +64,13 @@ final class StableStore implements RaftMetaStorage {
     /// Creates the store of a node that begins with [Vote#BORN], unless `directory` has a vote.
     static void createBorn(Path directory, Sync names) throws IOException {
         Path file = file(directory);
-        if (!PortableFiles.exists(file)) {
+        boolean isBlank = length(file) == 0;
+        if (isBlank) { // a power cut before the sync may have kept either name without the other
             Files.write(previous(file), new byte[ROOM_BYTES]);
-            Files.createFile(file);
+            Files.write(file, new byte[0]);
         }
         names.run();
-        if (length(file) == 0) {
+        if (isBlank) {
             allocate(room(file));
         }
     }
@@ -84,7 +85,9 @@ final class StableStore implements RaftMetaStorage {
         }
         Path file = file(directory);
         Optional<byte[]> found =
-                PortableFiles.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+                PortableFiles.exists(file)
+                        ? Optional.of(Files.readAllBytes(file))
+                        : Optional.empty();
         // After a power cut during the first vote, some file systems show zeros.
         boolean isBorn =
                 found.filter(StableStore::areZeros).isPresent()
@@ -96,7 +99,8 @@ final class StableStore implements RaftMetaStorage {
                         ? Vote.BORN
                         : found.map(bytes -> Vote.decode(bytes, file)).orElse(Vote.NEVER);
         boolean hasVoted = found.isPresent() && !isBorn;
-        if (!PortableFiles.exists(room(file))) { // an earlier process may have crashed before its sync
+        if (!PortableFiles.exists(
+                room(file))) { // an earlier process may have crashed before its sync
             if (hasVoted) {
                 var _ = DurableFiles.repairLostWrites(file, 0);
             }
@@ -180,7 +184,9 @@ final class StableStore implements RaftMetaStorage {
     // A crash may have left the room under another name, or the vote under two.
     private void reserve(boolean hasVoted) throws IOException {
         Path previous = previous(file);
-        if (PortableFiles.exists(file) && PortableFiles.exists(previous) && Files.isSameFile(file, previous)) {
+        if (PortableFiles.exists(file)
+                && PortableFiles.exists(previous)
+                && Files.isSameFile(file, previous)) {
             Files.delete(previous);
         }
         for (Path left : hasVoted ? List.of(aside(file), previous) : List.of(aside(file))) {
