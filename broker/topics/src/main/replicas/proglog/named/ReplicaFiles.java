@@ -2,7 +2,6 @@ package proglog.named;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import proglog.storage.PortableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +11,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.consensus.ConsensusConfig;
@@ -21,6 +19,7 @@ import proglog.consensus.jraft.BlankFiles;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.named.v1.LogState;
 import proglog.storage.DurableFiles;
+import proglog.storage.PortableFiles;
 
 /// The directory of a replica. Immutable, but for the files.
 ///
@@ -176,9 +175,7 @@ record ReplicaFiles(Path directory) {
     /// Whether the replica has stored neither an entry nor a vote since it got its ticket.
     boolean isUnopened() {
         // A born replica has its vote from the start, and would begin in term 0 without it.
-        return has(UNOPENED)
-                || (has("vote")
-                        && new BlankFiles(directory).areComplete());
+        return has(UNOPENED) || (has("vote") && new BlankFiles(directory).areComplete());
     }
 
     void markOpened() throws IOException {
@@ -203,9 +200,10 @@ record ReplicaFiles(Path directory) {
         return hasAnyLog() && !new BlankFiles(directory).areAll();
     }
 
-    /// Whether it has a log, even a blank one.
+    /// Whether it has a log, even a blank one. While a snapshot replaces the log, that has another
+    /// name, and the next opening finishes the replacement.
     boolean hasAnyLog() {
-        return !names("log").isEmpty();
+        return !names("log").isEmpty() || !names("log.old").isEmpty();
     }
 
     // What cannot be read is not lost, so it must not be replaced.
@@ -228,9 +226,7 @@ record ReplicaFiles(Path directory) {
     /// Fails with [CorruptLogException] if the log has entries but the vote is gone: Raft stores a
     /// term before any entry of it, and without the file it could vote twice in that term.
     void requireVote(ConsensusConfig config) throws IOException {
-        if (hasLog()
-                && !has("vote")
-                && new NodeFiles(directory).lastEntry(config).index() > 0) {
+        if (hasLog() && !has("vote") && new NodeFiles(directory).lastEntry(config).index() > 0) {
             throw new CorruptLogException("its file 'vote' is missing");
         }
     }

@@ -56,6 +56,14 @@ final class ReplicaFilesTest {
         assertThat(files.isUnopened()).isFalse();
     }
 
+    @Test
+    void hasALogBetweenTheTwoRenamesThatInstallASnapshot() throws IOException {
+        create("log.old/00000000000000000001.store");
+        create("log.new/00000000000000000009.store");
+
+        assertThat(files.hasLog()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"vote", "log/00000000000000000001.store"})
     void blankFilesOfWhichOneIsLostAreNotOpened(String lost) throws IOException {
