@@ -23,6 +23,7 @@ jobs:
           - kafka-oracle
           - kafka-suites
           - simulator
+          - file-faults
           - torture-short
           - torture-upgrade
           - torture-five-nodes
