@@ -187,6 +187,7 @@ final class Expiry {
             isFailing = true;
         }
         cut();
+        log.failIfUnwritable();
         if (quietChecks >= 1
                 && !isFailing
                 && nextCut.isEmpty()

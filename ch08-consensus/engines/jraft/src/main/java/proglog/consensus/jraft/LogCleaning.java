@@ -106,7 +106,11 @@ public final class LogCleaning {
 
     /// Begins a new segment, so that the entries so far can be deleted.
     public void roll() {
-        log.files().roll();
+        try {
+            log.files().roll();
+        } finally {
+            log.failIfUnwritable();
+        }
     }
 
     /// The offset after the last record in the latest snapshot.

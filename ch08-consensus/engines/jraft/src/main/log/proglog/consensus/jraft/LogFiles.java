@@ -178,6 +178,12 @@ final class LogFiles implements AutoCloseable {
         }
     }
 
+    /// Whether the log accepts no more changes, and no other log replaces it.
+    boolean isUnwritable() {
+        SegmentedLog now = log;
+        return !now.isWritable() && !isReplaced(now);
+    }
+
     private boolean isReplaced(SegmentedLog seen) {
         replacing.lock(); // waits until a replacement is complete
         try {

@@ -115,6 +115,14 @@ final class RaftLog implements CommandLog, AutoCloseable {
         }
     }
 
+    /// Ends the node if a failure has closed the log for writing. Otherwise only an append would
+    /// notice that, and an idle log gets none.
+    void failIfUnwritable() {
+        if (files.isUnwritable()) {
+            failure().complete(new IOException("the log is closed for writing after a failure"));
+        }
+    }
+
     LogFront front() {
         return retention.front();
     }
