@@ -206,6 +206,7 @@ final class FileFaults {
                         lostNames.getOrDefault(life, List.of()),
                         life,
                         why.toString().replaceAll("\\s+", " ")));
+        assertThat(reached).as("reached their call").isGreaterThanOrEqualTo(chosen.size() / 10);
         return failures.isEmpty();
     }
 

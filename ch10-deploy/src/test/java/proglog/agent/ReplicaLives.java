@@ -46,6 +46,7 @@ final class ReplicaLives implements AutoCloseable {
 
     private static final List<String> NODES = List.of("a", "b", "c", "d");
     private static final Duration PATIENCE = Duration.ofSeconds(90); // without any progress
+    private static final String LAG = "min.compaction.lag.ms";
     private static final int VALUE_BYTES = 24_000; // three fill a segment
 
     enum Stage {
@@ -191,13 +192,14 @@ final class ReplicaLives implements AutoCloseable {
         switch (stage) {
             case BIRTH -> {
                 create(false, Map.of());
-                create(true, Map.of("cleanup.policy", "compact,delete"));
+                create(true, Map.of("cleanup.policy", "compact,delete", LAG, "3600000"));
             }
             case APPENDS -> append(4, VALUE_BYTES);
             case TRANSACTION -> transact();
             case COMPACTION -> {
                 if (lives.stream().anyMatch(life -> life.isCompacted)) {
-                    var _ = client.logs().configure(topic(true), Map.of("segment.ms", "1"));
+                    var soon = Map.of(LAG, "0", "segment.ms", "1");
+                    var _ = client.logs().configure(topic(true), soon);
                 }
             }
             case TRIM -> trim();
