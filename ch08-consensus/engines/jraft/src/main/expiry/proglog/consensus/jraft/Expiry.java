@@ -8,6 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.BackgroundFailures;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.storage.AgeLimit;
@@ -211,7 +212,7 @@ final class Expiry {
                                             : now.plus(AgeLimit.period(settings.retainAge())));
             schedule.settle(seenCauses, next);
         } catch (CommitLogException failure) { // the member stays awake
-            logger.debug("the age of the records is unknown", failure);
+            BackgroundFailures.report("expiry", failure);
         }
     }
 
