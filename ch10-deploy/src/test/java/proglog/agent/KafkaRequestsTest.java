@@ -8,12 +8,15 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.DescribeDelegationTokenRequestData;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
@@ -156,6 +160,27 @@ final class KafkaRequestsTest {
                     .containsExactly(30);
         }
         assertThat(TestLogs.values(log)).map(String::strip).isEqualTo(values);
+    }
+
+    // The consumer's next fetch may wait for longer than a test, and so may its close.
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void aConsumerClosesWithoutWaitingForItsFetch(String protocol) throws Exception {
+        var _ = root.logs().create(protocol).append(Message.of("only"));
+        try (var consumer =
+                kafka.consumer(
+                        "root",
+                        "group.protocol",
+                        protocol,
+                        "fetch.max.wait.ms",
+                        300_000,
+                        "request.timeout.ms",
+                        600_000)) {
+            consumer.assign(List.of(new TopicPartition(protocol, 0)));
+            assertThat(TestKafka.take(consumer, 1)).hasSize(1);
+
+            consumer.close(CloseOptions.timeout(Duration.ofMinutes(10)));
+        }
     }
 
     @Test

@@ -249,13 +249,14 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
                 Duration.ofMillis(
                         request.minBytes() > 0 && !session.isEmpty() ? request.maxWaitMs() : 0);
         Map<SessionPartition, PartitionFetch> visited = new LinkedHashMap<>();
+        ClosingFetch closing = new ClosingFetch(request, connection);
         connection.await(
                 () -> {
                     for (SessionPartition entry : session.takeDue()) {
                         PartitionFetch fetch = visited.computeIfAbsent(entry, open);
                         fetch.ifOpen(partition -> fetch.count(partition, enough));
                     }
-                    return hasEnough(visited.values(), enough);
+                    return hasEnough(visited.values(), enough) || closing.hasArrived();
                 },
                 Deadline.after(wait).atMost(Limits.IDLE));
         List<PartitionFetch> fetches = new ArrayList<>(visited.values());

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -198,6 +199,11 @@ final class Connection implements FrameReader.Receiver {
 
     Client client() {
         return client;
+    }
+
+    /// Views of the requests that have arrived behind the present one, valid until that returns.
+    List<ByteBuf> behind() {
+        return frames.stream().skip(1).map(frame -> frame.bytes().slice()).toList();
     }
 
     /// Runs `finish` after all earlier steps.

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Deadline;
 import proglog.named.KafkaBatch;
 import proglog.named.Partition;
@@ -109,6 +110,10 @@ final class FetchApiTest {
 
     private void beginToWait(FetchRequestData request) {
         client.send(request, VERSION);
+        awaitWaiting();
+    }
+
+    private void awaitWaiting() {
         Thread thread = LoneBroker.deadline().await(handler);
         LoneBroker.await(() ->
                 Stream.of(thread.getStackTrace())
@@ -293,6 +298,52 @@ final class FetchApiTest {
         assertThat(inSession(id - 1, 1, request()).errorCode()).isEqualTo(notFound);
         assertThat(inSession(id, -1, request()).sessionId()).isZero();
         assertThat(inSession(id, 1, request()).errorCode()).isEqualTo(notFound);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closingTheSessionEndsTheWait(boolean knowsItsId) {
+        int id = knowsItsId ? inSession(0, 0, request(from("orders", 4))).sessionId() : 0;
+        beginToWait(
+                request(from("orders", 4)).setSessionId(id).setSessionEpoch(knowsItsId ? 1 : 0));
+        client.send(request().setSessionId(id).setSessionEpoch(-1), VERSION);
+
+        assertThat(((FetchResponseData) client.receive()).sessionId()).isPositive();
+        assertThat(((FetchResponseData) client.receive()).sessionId()).isZero();
+    }
+
+    // The second request is there before the first begins, which gets the record only by waiting.
+    @ParameterizedTest
+    @CsvSource({
+        "sessionless, 0, -1, 0, -1",
+        "beginning, 0, 0, 0, 0",
+        "continuing, 1, 1, 1, 2",
+        "closing-another, 1, 1, 2, -1"
+    })
+    void aSecondFetchInFlightDoesNotEndTheWait(
+            String topic, int id, int epoch, int secondId, int secondEpoch) {
+        Partition partition = broker.create(topic, Map.of());
+        CompletableFuture<Boolean> sent = new CompletableFuture<>();
+        try (var consumer =
+                new EmbeddedClient(
+                        Action.CONSUME,
+                        (request, connection) -> {
+                            var _ = LoneBroker.deadline().await(sent);
+                            handle(request, connection);
+                        })) {
+            consumer.send(request(from(topic, 0)).setSessionEpoch(0).setMinBytes(0), VERSION);
+            consumer.send(request(from(topic, 0)).setSessionId(id).setSessionEpoch(epoch), VERSION);
+            consumer.send(
+                    request(from(topic, 0)).setSessionId(secondId).setSessionEpoch(secondEpoch),
+                    VERSION);
+            sent.complete(true);
+            awaitWaiting();
+            append(partition, Compression.NONE);
+
+            assertThat(((FetchResponseData) consumer.receive()).sessionId()).isOne();
+            assertThat(results(consumer)).map(FetchApiTest::offsets).containsExactly(List.of(0L));
+            assertThat(results(consumer)).map(FetchApiTest::offsets).containsExactly(List.of(0L));
+        }
     }
 
     private EmbeddedClient certified(String name) {
