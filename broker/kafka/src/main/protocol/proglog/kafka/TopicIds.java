@@ -1,16 +1,61 @@
 package proglog.kafka;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
+import proglog.named.Topics;
+import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
 
-/// The ids by which Kafka's protocol tells topics of the same name apart.
+/// The ids by which Kafka's protocol tells topics of the same name apart. Thread-safe.
+///
+/// A topic's id has the id of its first partition, which the catalogue never gives out again.
 final class TopicIds {
 
-    private TopicIds() {}
+    private final Topics topics;
+    private volatile Map<Uuid, String> names = Map.of(); // may have deleted topics, or lack new ones
+    private CatalogueState indexed = CatalogueState.getDefaultInstance(); // guarded by this
+
+    TopicIds(Topics topics) {
+        this.topics = topics;
+    }
 
     /// The id of the topic with these partitions.
     static Uuid of(List<LogState> partitions) {
-        return new Uuid(partitions.getFirst().getId(), partitions.getFirst().getCreatedMillis());
+        return of(partitions.getFirst());
+    }
+
+    private static Uuid of(LogState first) {
+        return new Uuid(first.getId(), first.getCreatedMillis());
+    }
+
+    /// The name of the topic with `id`, as far as this node knows. Only the first miss after a
+    /// change of the catalogue visits all topics.
+    Optional<String> name(Uuid id) {
+        return find(id, names).or(() -> find(id, currentNames()));
+    }
+
+    private Optional<String> find(Uuid id, Map<Uuid, String> index) {
+        return Optional.ofNullable(index.get(id)).filter(name -> has(name, id));
+    }
+
+    private boolean has(String topic, Uuid id) {
+        return topics.partition(topic, 0).filter(first -> of(first).equals(id)).isPresent();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equals would visit all partitions
+    private synchronized Map<Uuid, String> currentNames() {
+        CatalogueState now = topics.catalogue();
+        if (now != indexed) {
+            Map<Uuid, String> index = new HashMap<>();
+            now.getLogsMap().values().stream()
+                    .filter(partition -> Topics.isName(partition.getName()))
+                    .forEach(first -> index.put(of(first), first.getName()));
+            names = index;
+            indexed = now;
+        }
+        return names;
     }
 }
