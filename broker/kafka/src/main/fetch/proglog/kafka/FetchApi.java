@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.FetchRequest;
 import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.named.Need;
@@ -30,7 +32,7 @@ import proglog.named.Topics;
 /// its [FetchSession]. Thread-safe.
 ///
 /// @param budget the memory for records that have been read but not yet sent
-record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
+record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSessions sessions) {
 
     private static final int COPIES = 2; // one as read, and one as sent
     private static final short ZSTD_VERSION = 10;
@@ -77,8 +79,9 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
             if (replicaId >= 0) {
                 connection.caller().require(Need.REPLICATE);
             }
-            connection.caller().require(Need.CONSUME, entry.topic());
-            Partition led = KafkaErrors.led(topics, entry.topic(), requested.partition());
+            RequestedTopic topic = entry.resolve(ids);
+            connection.caller().require(Need.CONSUME, topic.name());
+            Partition led = KafkaErrors.led(topics, ids.partition(topic, requested.partition()));
             partition = Optional.of(OffsetsApi.requireEpoch(led, requested.currentLeaderEpoch()));
             entry.watch(led);
         }
@@ -144,7 +147,7 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
     void respond(Request request, FetchRequestData data, Connection connection) {
         FetchSession session;
         try {
-            session = sessions.of(data, connection);
+            session = sessions.of(data, request.version(), connection);
         } catch (ApiException unknown) {
             var response =
                     new FetchResponseData().setErrorCode(Errors.forException(unknown).code());
@@ -177,7 +180,7 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
                             var fetch =
                                     new PartitionFetch(
                                             entry, request.version(), readsCommitted, memory);
-                            fetch.attempt(() -> fetch.open(connection, data.replicaId()));
+                            fetch.attempt(() -> fetch.open(connection, FetchRequest.replicaId(data)));
                             return fetch;
                         });
         long wanted = wanted(fetches.stream().filter(fetch -> fetch.waiting > 0).toList());
@@ -192,10 +195,15 @@ record FetchApi(Topics topics, MemoryPool budget, FetchSessions sessions) {
     private static FetchResponseData response(List<PartitionFetch> fetches, FetchSession session) {
         FetchResponseData response = new FetchResponseData().setSessionId(session.id());
         List<FetchableTopicResponse> byTopic = response.responses();
+        RequestedTopic last = null;
         for (PartitionFetch fetch : fetches) {
             if (fetch.entry.tell(fetch.result)) {
-                if (byTopic.isEmpty() || !byTopic.getLast().topic().equals(fetch.entry.topic())) {
-                    byTopic.add(new FetchableTopicResponse().setTopic(fetch.entry.topic()));
+                if (!fetch.entry.topic().equals(last)) {
+                    last = fetch.entry.topic();
+                    byTopic.add(
+                            new FetchableTopicResponse()
+                                    .setTopic(last.name()) // in any version, for the metrics
+                                    .setTopicId(last.id().orElse(Uuid.ZERO_UUID)));
                 }
                 byTopic.getLast().partitions().add(fetch.result);
             }

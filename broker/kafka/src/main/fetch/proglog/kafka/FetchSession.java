@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -30,8 +29,9 @@ final class FetchSession implements AutoCloseable {
 
     private final Runnable wake;
     private final Room room;
+    private final boolean hasIds;
     private final Queue<SessionPartition> due = new ConcurrentLinkedQueue<>();
-    private final Map<TopicPartition, SessionPartition> partitions = new HashMap<>();
+    private final Map<Key, SessionPartition> partitions = new HashMap<>();
     private final List<SessionPartition> repeated = new ArrayList<>(); // guarded by this, as above
     private int reserved; // of the room; guarded by this
     private boolean isClosed; // guarded by this
@@ -39,6 +39,8 @@ final class FetchSession implements AutoCloseable {
     private int epoch = FetchMetadata.INITIAL_EPOCH;
     private long turns;
     private Deadline review = Deadline.after(REVIEW);
+
+    private record Key(RequestedTopic topic, int partition) {}
 
     /// The partitions that the sessions of a principal may keep.
     interface Room {
@@ -50,22 +52,22 @@ final class FetchSession implements AutoCloseable {
     /// A session without an id, with the partitions of the full request `request`.
     ///
     /// @param wake runs when a partition becomes due, and must not block
-    FetchSession(FetchRequestData request, Runnable wake, Room room) {
+    FetchSession(FetchRequestData request, short version, Runnable wake, Room room) {
         this.wake = wake;
         this.room = room;
+        this.hasIds = RequestedTopic.hasIds(version);
         for (FetchTopic topic : request.topics()) {
+            var requested = RequestedTopic.of(topic.topic(), topic.topicId(), version);
             for (FetchPartition one : topic.partitions()) {
-                SessionPartition added = newPartition(topic.topic(), one);
-                if (partitions.putIfAbsent(
-                                new TopicPartition(topic.topic(), one.partition()), added)
-                        != null) {
+                SessionPartition added = newPartition(requested, one);
+                if (partitions.putIfAbsent(new Key(requested, one.partition()), added) != null) {
                     repeated.add(added);
                 }
             }
         }
     }
 
-    private SessionPartition newPartition(String topic, FetchPartition wanted) {
+    private SessionPartition newPartition(RequestedTopic topic, FetchPartition wanted) {
         var partition = new SessionPartition(topic, due::add, wake);
         partition.ask(wanted);
         moveToEnd(partition);
@@ -75,7 +77,7 @@ final class FetchSession implements AutoCloseable {
     /// Gives the session `newId`, unless it cannot be kept. Returns whether it has the id.
     synchronized boolean keepAs(int newId) {
         if (repeated.isEmpty()
-                && partitions.keySet().stream().allMatch(key -> Topics.isName(key.topic()))
+                && partitions.keySet().stream().allMatch(key -> isKeepable(key.topic()))
                 && reserve()) {
             id = newId;
             epoch = FetchMetadata.nextEpoch(epoch);
@@ -83,23 +85,30 @@ final class FetchSession implements AutoCloseable {
         return isKept();
     }
 
+    // Any other name may be too long for the room of a partition.
+    private static boolean isKeepable(RequestedTopic topic) {
+        return topic.id().isPresent() || Topics.isName(topic.name());
+    }
+
     /// Applies an incremental request. Returns false if the session cannot be kept any longer.
-    synchronized boolean update(FetchRequestData request) {
+    synchronized boolean update(FetchRequestData request, short version) {
         for (FetchTopic topic : request.topics()) {
-            if (!Topics.isName(topic.topic())) {
+            var requested = RequestedTopic.of(topic.topic(), topic.topicId(), version);
+            if (!isKeepable(requested)) {
                 return false;
             }
             for (FetchPartition one : topic.partitions()) {
                 partitions
                         .computeIfAbsent(
-                                new TopicPartition(topic.topic(), one.partition()),
+                                new Key(requested, one.partition()),
                                 key -> newPartition(key.topic(), one))
                         .ask(one);
             }
         }
         for (ForgottenTopic topic : request.forgottenTopicsData()) {
+            var forgotten = RequestedTopic.of(topic.topic(), topic.topicId(), version);
             for (int index : topic.partitions()) {
-                Optional.ofNullable(partitions.remove(new TopicPartition(topic.topic(), index)))
+                Optional.ofNullable(partitions.remove(new Key(forgotten, index)))
                         .ifPresent(SessionPartition::close);
             }
         }
@@ -133,6 +142,11 @@ final class FetchSession implements AutoCloseable {
     /// Lets all other partitions go first when a response has no room for all.
     void moveToEnd(SessionPartition partition) {
         partition.setTurn(turns++);
+    }
+
+    /// Whether its requests name topics by id.
+    boolean hasIds() {
+        return hasIds;
     }
 
     boolean isKept() {

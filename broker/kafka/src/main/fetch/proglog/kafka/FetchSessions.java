@@ -35,11 +35,11 @@ final class FetchSessions {
         return holdings.usage(maxPartitions);
     }
 
-    private FetchSession open(FetchRequestData request, Connection connection) {
+    private FetchSession open(FetchRequestData request, short version, Connection connection) {
         String principal = connection.caller().principal();
         Holder holder = new Holder(Holder.key(principal), principal, "");
         return new FetchSession(
-                request, connection::wake, (more, claim) -> take(holder, more, claim));
+                request, version, connection::wake, (more, claim) -> take(holder, more, claim));
     }
 
     private synchronized boolean take(Holder holder, int more, Claim claim) {
@@ -58,7 +58,7 @@ final class FetchSessions {
 
     /// The session that `request` begins or continues, which the caller closes unless it is kept.
     /// Throws Kafka's error for a request that does not continue the connection's session.
-    FetchSession of(FetchRequestData request, Connection connection) {
+    FetchSession of(FetchRequestData request, short version, Connection connection) {
         Channel channel = connection.client().channel();
         Optional<FetchSession> named =
                 Optional.ofNullable(channel.attr(KEPT).get())
@@ -67,10 +67,11 @@ final class FetchSessions {
             return continued(
                     named.orElseThrow(Errors.FETCH_SESSION_ID_NOT_FOUND::exception),
                     request,
+                    version,
                     connection);
         }
         named.ifPresent(FetchSession::close);
-        FetchSession session = open(request, connection);
+        FetchSession session = open(request, version, connection);
         if (request.sessionEpoch() == FetchMetadata.INITIAL_EPOCH) {
             keep(session, channel);
         }
@@ -78,17 +79,20 @@ final class FetchSessions {
     }
 
     private FetchSession continued(
-            FetchSession session, FetchRequestData request, Connection connection) {
+            FetchSession session, FetchRequestData request, short version, Connection connection) {
         if (request.sessionEpoch() != session.epoch()) {
             throw Errors.INVALID_FETCH_SESSION_EPOCH.exception();
         }
-        if (!session.update(request)) {
+        if (session.hasIds() != RequestedTopic.hasIds(version)) {
+            throw Errors.FETCH_SESSION_TOPIC_ID_ERROR.exception();
+        }
+        if (!session.update(request, version)) {
             session.close();
             throw Errors.FETCH_SESSION_ID_NOT_FOUND.exception();
         }
         if (session.isEmpty()) { // as in Kafka, that ends a session
             session.close();
-            return open(new FetchRequestData(), connection);
+            return open(new FetchRequestData(), version, connection);
         }
         return session;
     }

@@ -13,7 +13,6 @@ import proglog.named.Partition;
 /// last. Only the connection's thread uses it, but any thread may make it due or close it.
 final class SessionPartition implements AutoCloseable {
 
-    private final String topic;
     private final Consumer<SessionPartition> queue;
     private final Runnable wake;
     private final AtomicBoolean isDue = new AtomicBoolean();
@@ -21,6 +20,7 @@ final class SessionPartition implements AutoCloseable {
     private @Nullable Partition watched; // guarded by this, as the next two
     private Consensus.Registration watcher = () -> {};
     private boolean isClosed;
+    private RequestedTopic topic;
     private long turn;
     private long highWatermark = -1; // as it was sent, like the next two
     private long lastStableOffset = -1;
@@ -28,13 +28,19 @@ final class SessionPartition implements AutoCloseable {
 
     /// @param queue takes the partition when it becomes due
     /// @param wake runs after that, if the replica was the cause
-    SessionPartition(String topic, Consumer<SessionPartition> queue, Runnable wake) {
+    SessionPartition(RequestedTopic topic, Consumer<SessionPartition> queue, Runnable wake) {
         this.topic = topic;
         this.queue = queue;
         this.wake = wake;
     }
 
-    String topic() {
+    RequestedTopic topic() {
+        return topic;
+    }
+
+    /// Finds the name of a topic that is requested by id. As in Kafka, the session keeps that name.
+    RequestedTopic resolve(TopicIds ids) {
+        topic = ids.resolve(topic);
         return topic;
     }
 

@@ -116,7 +116,7 @@ final class Apis {
         this.served = served;
         metadata = new MetadataApi(all, autoCreated, clusterId);
         produce = new ProduceApi(all, received, responses);
-        fetch = new FetchApi(all, responses, sessions);
+        fetch = new FetchApi(all, new TopicIds(all), responses, sessions);
         offsets = new OffsetsApi(all);
         groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
         epochGroups = new EpochGroupsApi(all, coordinator);

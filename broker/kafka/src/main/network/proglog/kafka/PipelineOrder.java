@@ -28,7 +28,7 @@ final class PipelineOrder {
 
     private final FirstBatches<Key> first = new FirstBatches<>();
 
-    private record Key(String topic, int partition, long producer) {}
+    private record Key(RequestedTopic topic, int partition, long producer) {}
 
     /// The place of one batch in the order.
     final class Place {
@@ -37,7 +37,7 @@ final class PipelineOrder {
         private final int records;
         private final Key key;
 
-        private Place(String topic, int partition, Optional<Stamp> stamp, int records) {
+        private Place(RequestedTopic topic, int partition, Optional<Stamp> stamp, int records) {
             this.stamp = stamp;
             this.records = records;
             this.key = new Key(topic, partition, stamp.map(Stamp::producer).orElse(-1L));
@@ -69,7 +69,7 @@ final class PipelineOrder {
     }
 
     /// The place of what a producer has `sent`, which may be invalid.
-    Place of(String topic, int partition, @Nullable BaseRecords sent) {
+    Place of(RequestedTopic topic, int partition, @Nullable BaseRecords sent) {
         try {
             if (sent instanceof MemoryRecords records
                     && records.firstBatch() instanceof DefaultRecordBatch batch

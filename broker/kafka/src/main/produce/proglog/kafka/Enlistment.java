@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.ConcurrentTransactionsException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import proglog.CommitLogException;
 import proglog.Deadline;
+import proglog.LogUnavailableException;
 import proglog.named.Need;
 import proglog.named.Partition;
 import proglog.named.Topics;
@@ -29,7 +31,7 @@ final class Enlistment {
     private static final short ADDS_FROM = 12; // KIP-890
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private final Topics topics;
+    private final TopicIds ids;
     private final Transactions transactions;
     private final ProduceRequestData request;
     private final short version;
@@ -38,8 +40,13 @@ final class Enlistment {
 
     private record Call(ProducerEpoch producer, CompletableFuture<?> done) {}
 
-    Enlistment(Topics topics, ProduceRequestData request, short version, Connection connection) {
-        this.topics = topics;
+    Enlistment(
+            Topics topics,
+            TopicIds ids,
+            ProduceRequestData request,
+            short version,
+            Connection connection) {
+        this.ids = ids;
         this.transactions = topics.transactions();
         this.request = request;
         this.version = version;
@@ -103,14 +110,13 @@ final class Enlistment {
     private CompletableFuture<?> begin(ProducerEpoch producer) {
         List<LogState> partitions = new ArrayList<>();
         for (ProduceRequestData.TopicProduceData topic : request.topicData()) {
-            if (connection.caller().has(Need.PRODUCE, topic.name())) {
-                topic.partitionData()
-                        .forEach(sent ->
-                                topics.partition(topic.name(), sent.index())
-                                        .filter(partition ->
-                                                !transactions.hasBegun(partition, producer))
-                                        .ifPresent(partitions::add));
-            }
+            var requested = RequestedTopic.of(topic.name(), topic.topicId(), version);
+            topic.partitionData()
+                    .forEach(sent ->
+                            permitted(requested, sent.index())
+                                    .filter(partition ->
+                                            !transactions.hasBegun(partition, producer))
+                                    .ifPresent(partitions::add));
         }
         String id = request.transactionalId();
         return CompletableFuture.runAsync(
@@ -122,6 +128,17 @@ final class Enlistment {
                                 version >= ADDS_FROM,
                                 Deadline.after(PATIENCE)),
                 Thread.ofVirtual().name("kafka-transaction")::start);
+    }
+
+    private Optional<LogState> permitted(RequestedTopic requested, int index) {
+        try {
+            RequestedTopic topic = ids.resolve(requested);
+            return connection.caller().has(Need.PRODUCE, topic.name())
+                    ? Optional.of(ids.partition(topic, index))
+                    : Optional.empty();
+        } catch (ApiException | LogUnavailableException _) {
+            return Optional.empty(); // the partition's batch gets that error in its turn
+        }
     }
 
     // Every producer retries NOT_ENOUGH_REPLICAS, and keeps its leader.

@@ -39,6 +39,7 @@ final class ProduceApi {
     private static final Duration STUCK_WITHOUT_ACKS = Duration.ofSeconds(3);
 
     private final Topics topics;
+    private final TopicIds ids;
     private final MemoryPool requests;
     private final MemoryPool records = new MemoryPool(Limits.BUDGET_BYTES); // until their commit
     private final MemoryPool responses;
@@ -53,6 +54,7 @@ final class ProduceApi {
 
     ProduceApi(Topics topics, MemoryPool requests, MemoryPool responses, long producersBytes) {
         this.topics = topics;
+        this.ids = new TopicIds(topics);
         this.requests = requests;
         this.responses = responses;
         this.room = topics.room(producersBytes);
@@ -73,10 +75,11 @@ final class ProduceApi {
     void begin(Request request, ProduceRequestData data, Connection connection) {
         ProduceResponseData response = new ProduceResponseData();
         FaultyRecords faulty = new FaultyRecords();
-        Enlistment enlistment = new Enlistment(topics, data, request.version(), connection);
+        Enlistment enlistment = new Enlistment(topics, ids, data, request.version(), connection);
         for (TopicProduceData topic : data.topicData()) {
-            String name = topic.name();
-            TopicProduceResponse ofTopic = new TopicProduceResponse().setName(name);
+            var requested = RequestedTopic.of(topic.name(), topic.topicId(), request.version());
+            var ofTopic =
+                    new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
             response.responses().add(ofTopic);
             for (PartitionProduceData sent : topic.partitionData()) {
                 ProduceResult result =
@@ -84,15 +87,14 @@ final class ProduceApi {
                                 new PartitionProduceResponse()
                                         .setIndex(sent.index())
                                         .setBaseOffset(-1),
-                                connection.order().of(name, sent.index(), sent.records()));
+                                connection.order().of(requested, sent.index(), sent.records()));
                 ofTopic.partitionResponses().add(result.response());
                 var _ =
                         result.attempt(() -> {
+                            RequestedTopic named = ids.resolve(requested);
                             check(data);
-                            connection.caller().require(Need.PRODUCE, name);
-                            LogState partition =
-                                    topics.partition(name, sent.index())
-                                            .orElseThrow(() -> KafkaErrors.unknown(topics));
+                            connection.caller().require(Need.PRODUCE, named.name());
+                            LogState partition = ids.partition(named, sent.index());
                             Partition led = led(partition);
                             Append append = new Append(partition, led, data, connection, result);
                             var _ =
@@ -115,7 +117,7 @@ final class ProduceApi {
                 connection.respond(
                         header, response, header.version(), connection.client().share(responses));
             } else {
-                ProduceResult.requireStored(response);
+                ProduceResult.requireStored(response, ids);
             }
         });
     }

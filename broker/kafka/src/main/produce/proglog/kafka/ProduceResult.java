@@ -52,7 +52,7 @@ record ProduceResult(PartitionProduceResponse response, PipelineOrder.Place plac
 
     /// Fails if a batch has failed. As in Kafka, a producer with `acks=0` learns of that only by
     /// the closed connection.
-    static void requireStored(ProduceResponseData response) {
+    static void requireStored(ProduceResponseData response, TopicIds ids) {
         for (TopicProduceResponse topic : response.responses()) {
             for (PartitionProduceResponse result : topic.partitionResponses()) {
                 if (result.errorCode() != Errors.NONE.code()) {
@@ -61,11 +61,17 @@ record ProduceResult(PartitionProduceResponse response, PipelineOrder.Place plac
                             "a batch with acks=0 for partition %s of '%s' has failed, and the batches behind it are lost; use acks=all to receive such errors. %s: %s"
                                     .formatted(
                                             result.index(),
-                                            topic.name(),
+                                            name(topic, ids),
                                             error.error(),
                                             error.messageWithFallback()));
                 }
             }
         }
+    }
+
+    private static String name(TopicProduceResponse topic, TopicIds ids) {
+        return topic.name().isEmpty()
+                ? ids.name(topic.topicId()).orElseGet(topic.topicId()::toString)
+                : topic.name();
     }
 }

@@ -155,14 +155,23 @@ final class KafkaErrors {
 
     /// The partition, which this node leads.
     static Partition led(Topics topics, String topic, int partition) {
+        return led(topics, topics.partition(topic, partition).orElseThrow(() -> unknown(topics)));
+    }
+
+    static Partition led(Topics topics, LogState partition) {
         return topics.admin()
-                .awaitLed(topics.partition(topic, partition).orElseThrow(() -> unknown(topics)))
+                .awaitLed(partition)
                 .orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
     }
 
     /// The failure for a partition that this node does not know, which may be the node's fault.
     static RuntimeException unknown(Topics topics) {
-        return topics.seemsCurrent() ? Errors.UNKNOWN_TOPIC_OR_PARTITION.exception() : stale();
+        return unknown(topics, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    }
+
+    /// The same with another `error`.
+    static RuntimeException unknown(Topics topics, Errors error) {
+        return topics.seemsCurrent() ? error.exception() : stale();
     }
 
     /// Fails unless the node may respond from its catalogue, which needs no majority of the nodes.

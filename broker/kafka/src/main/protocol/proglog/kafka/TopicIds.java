@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
 import proglog.named.Topics;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
@@ -15,7 +16,8 @@ import proglog.named.v1.LogState;
 final class TopicIds {
 
     private final Topics topics;
-    private volatile Map<Uuid, String> names = Map.of(); // may have deleted topics, or lack new ones
+    private volatile Map<Uuid, String> names =
+            Map.of(); // may have deleted topics, or lack new ones
     private CatalogueState indexed = CatalogueState.getDefaultInstance(); // guarded by this
 
     TopicIds(Topics topics) {
@@ -35,6 +37,30 @@ final class TopicIds {
     /// change of the catalogue visits all topics.
     Optional<String> name(Uuid id) {
         return find(id, names).or(() -> find(id, currentNames()));
+    }
+
+    /// `topic` with its name. Throws Kafka's error if no topic has its id; as in Kafka, that comes
+    /// before the ACL, which needs the name.
+    RequestedTopic resolve(RequestedTopic topic) {
+        if (topic.id().isEmpty() || !topic.name().isEmpty()) {
+            return topic;
+        }
+        return new RequestedTopic(
+                name(topic.id().get())
+                        .orElseThrow(() -> KafkaErrors.unknown(topics, Errors.UNKNOWN_TOPIC_ID)),
+                topic.id());
+    }
+
+    /// A partition of the resolved `topic`, and never one of a later topic with the same name.
+    LogState partition(RequestedTopic topic, int index) {
+        LogState found =
+                topics.partition(topic.name(), index)
+                        .orElseThrow(() -> KafkaErrors.unknown(topics));
+        // The topic had the id when it was resolved. If it still has it, it had it in between.
+        if (topic.id().isPresent() && !has(topic.name(), topic.id().get())) {
+            throw Errors.INCONSISTENT_TOPIC_ID.exception();
+        }
+        return found;
     }
 
     private Optional<String> find(Uuid id, Map<Uuid, String> index) {

@@ -1,6 +1,7 @@
 package proglog.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -44,11 +46,13 @@ import proglog.security.PrincipalName;
 final class FetchApiTest {
 
     private static final int VERSION = 12;
+    private static final int BY_ID = 18;
     private static final int PLENTY = 1 << 20;
 
     @AutoClose private static LoneBroker broker;
 
     private final MemoryPool memory = new MemoryPool(PLENTY);
+    private final TopicIds ids = new TopicIds(broker.topics());
     private FetchSessions sessions = new FetchSessions(3); // a principal gets 2
     private final CompletableFuture<Thread> handler = new CompletableFuture<>();
 
@@ -73,7 +77,7 @@ final class FetchApiTest {
     private void handle(Request request, Connection connection) {
         handler.complete(Thread.currentThread());
         var asked = (FetchRequestData) request.body().orElseThrow().data();
-        new FetchApi(broker.topics(), memory, sessions).respond(request, asked, connection);
+        new FetchApi(broker.topics(), ids, memory, sessions).respond(request, asked, connection);
     }
 
     private static void append(Partition partition, Compression codec) {
@@ -218,7 +222,7 @@ final class FetchApiTest {
     void deletingTheTopicEndsTheWait() {
         var _ = broker.create("deleted", Map.of());
         beginToWait(request(from("deleted", 0)));
-        broker.topics().delete(broker.topics().partitions("deleted").getFirst());
+        delete("deleted");
 
         assertThat(error(results(client).getFirst())).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
@@ -344,6 +348,95 @@ final class FetchApiTest {
             assertThat(results(consumer)).map(FetchApiTest::offsets).containsExactly(List.of(0L));
             assertThat(results(consumer)).map(FetchApiTest::offsets).containsExactly(List.of(0L));
         }
+    }
+
+    private static FetchTopic byId(String topic, long offset) {
+        return from("", offset).setTopicId(TopicIds.of(broker.topics().partitions(topic)));
+    }
+
+    private static void delete(String topic) {
+        broker.topics().delete(broker.topics().partitions(topic).getFirst());
+    }
+
+    private List<PartitionData> fetchById(FetchRequestData request) {
+        client.send(request, BY_ID);
+        return results(client);
+    }
+
+    private int sessionById(FetchTopic... topics) {
+        client.send(request(topics).setSessionEpoch(0).setMinBytes(0), BY_ID);
+        return ((FetchResponseData) client.receive()).sessionId();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {13, 14, 15, 16, 17, 18})
+    void findsTopicsByTheirIds(int version) {
+        FetchTopic orders = byId("orders", 3);
+        FetchTopic unknown = from("", 0).setTopicId(new Uuid(7, 7));
+        client.send(request(orders, unknown, from("", 0)), version);
+
+        assertThat(((FetchResponseData) client.receive()).responses())
+                .map(
+                        FetchResponseData.FetchableTopicResponse::topicId,
+                        topic -> error(topic.partitions().getFirst()),
+                        topic -> offsets(topic.partitions().getFirst()))
+                .containsExactly(
+                        tuple(orders.topicId(), Errors.NONE, List.of(3L)),
+                        tuple(unknown.topicId(), Errors.UNKNOWN_TOPIC_ID, List.of()),
+                        tuple(Uuid.ZERO_UUID, Errors.UNKNOWN_TOPIC_ID, List.of()));
+    }
+
+    @Test
+    void asksTheAclForTheNameOfAnIdAndForAFollower() {
+        var follower = new FetchRequestData.ReplicaState().setReplicaId(0);
+        assertThat(fetchById(request(byId("orders", 2)).setReplicaState(follower)))
+                .map(FetchApiTest::error)
+                .containsExactly(Errors.TOPIC_AUTHORIZATION_FAILED);
+        try (var producer = new EmbeddedClient(Action.PRODUCE, this::handle)) {
+            producer.send(request(byId("orders", 1), from("", 0)), BY_ID);
+
+            assertThat(results(producer))
+                    .map(FetchApiTest::error)
+                    .containsExactly(Errors.TOPIC_AUTHORIZATION_FAILED, Errors.UNKNOWN_TOPIC_ID);
+        }
+    }
+
+    @Test
+    void theIdOfADeletedTopicNeverReachesANewTopicOfItsName() {
+        var _ = broker.create("reborn", Map.of());
+        FetchTopic old = byId("reborn", 0);
+        int id = sessionById(old);
+        client.send(request().setSessionId(id).setSessionEpoch(1), BY_ID);
+        awaitWaiting();
+        delete("reborn");
+        append(broker.create("reborn", Map.of()), Compression.NONE);
+
+        assertThat(results(client))
+                .map(FetchApiTest::error)
+                .containsExactly(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(fetchById(request().setSessionId(id).setSessionEpoch(2)))
+                .map(FetchApiTest::error)
+                .containsExactly(Errors.INCONSISTENT_TOPIC_ID);
+        assertThat(fetchById(request(old)))
+                .map(FetchApiTest::error)
+                .containsExactly(Errors.UNKNOWN_TOPIC_ID);
+
+        FetchRequestData replacing = forgetting("").setTopics(List.of(byId("reborn", 0)));
+        replacing.forgottenTopicsData().getFirst().setTopicId(old.topicId());
+        assertThat(fetchById(replacing.setSessionId(id).setSessionEpoch(3)))
+                .map(FetchApiTest::offsets)
+                .containsExactly(List.of(0L));
+    }
+
+    @Test
+    void aSessionNamesItsTopicsInOneWay() {
+        short mixed = Errors.FETCH_SESSION_TOPIC_ID_ERROR.code();
+        assertThat(inSession(sessionById(byId("orders", 4)), 1, request()).errorCode())
+                .isEqualTo(mixed);
+
+        int byName = inSession(0, 0, request(from("orders", 4))).sessionId();
+        client.send(request().setSessionId(byName).setSessionEpoch(1), BY_ID);
+        assertThat(((FetchResponseData) client.receive()).errorCode()).isEqualTo(mixed);
     }
 
     private EmbeddedClient certified(String name) {

@@ -135,6 +135,40 @@ final class ProduceApiTest {
         assertThat(appended()).isEqualTo(3);
     }
 
+    private static ProduceRequestData byId(String topic) {
+        ProduceRequestData request = request(batch(KEYLESS), "");
+        request.topicData()
+                .forEach(one -> one.setTopicId(TopicIds.of(broker.topics().partitions(topic))));
+        return request;
+    }
+
+    @Test
+    void theIdOfADeletedTopicNeverReachesANewTopicOfItsName() {
+        var _ = broker.create("reborn", Map.of());
+        ProduceRequestData old = byId("reborn");
+        client.send(old, 13);
+        assertThat(error(results(client).getFirst())).isEqualTo(Errors.NONE);
+        broker.topics().delete(broker.topics().partitions("reborn").getFirst());
+        Partition reborn = broker.create("reborn", Map.of());
+        client.send(old, 13);
+        client.send(byId("reborn"), 13);
+
+        assertThat(error(results(client).getFirst())).isEqualTo(Errors.UNKNOWN_TOPIC_ID);
+        assertThat(results(client).getFirst().baseOffset()).isZero();
+        assertThat(reborn.offsets().next()).isOne();
+    }
+
+    @Test
+    void asksTheAclForTheNameOfAnId() {
+        try (var consumer = new EmbeddedClient(Action.CONSUME, this::handle)) {
+            consumer.send(byId("orders"), 13);
+
+            assertThat(error(results(consumer).getFirst()))
+                    .isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+            assertThat(appended()).isZero();
+        }
+    }
+
     @Test
     void producersThatFillTheMemoryWaitOnlyInTheirTopic() {
         Partition busy = broker.create("busy", Map.of());
@@ -306,7 +340,7 @@ final class ProduceApiTest {
                         connection
                                 .order()
                                 .of(
-                                        "orders",
+                                        new RequestedTopic("orders", Optional.empty()),
                                         0,
                                         MemoryRecords.withIdempotentRecords(
                                                 Compression.NONE, producer, (short) 0, 0, KEYLESS))
@@ -331,7 +365,7 @@ final class ProduceApiTest {
     @Test
     void aLeaderThatRejectsABatchNeitherDeniesLeadingNorGuessesAReason() {
         var response = new PartitionProduceResponse();
-        var result = new ProduceResult(response, new PipelineOrder().of("orders", 0, null));
+        var result = new ProduceResult(response, new PipelineOrder().of(new RequestedTopic("orders", Optional.empty()), 0, null));
 
         assertThat(
                         result.attempt(
