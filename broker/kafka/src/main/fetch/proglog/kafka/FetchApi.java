@@ -27,6 +27,7 @@ import proglog.OffsetRange;
 import proglog.named.Need;
 import proglog.named.Partition;
 import proglog.named.Topics;
+import proglog.named.v1.LogState;
 
 /// Serves Fetch requests with long polling. A request visits only the partitions that are due in
 /// its [FetchSession]. Thread-safe.
@@ -48,6 +49,7 @@ record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSessions se
         private final boolean readsCommitted;
         private final PartitionData result;
         private final FetchMemory memory;
+        private Optional<LogState> found = Optional.empty();
         private Optional<Partition> partition = Optional.empty(); // empty after an error
         private long counted; // the records up to this offset have `waiting` bytes
         private long waiting;
@@ -81,7 +83,8 @@ record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSessions se
             }
             RequestedTopic topic = entry.resolve(ids);
             connection.caller().require(Need.CONSUME, topic.name());
-            Partition led = KafkaErrors.led(topics, ids.partition(topic, requested.partition()));
+            found = Optional.of(ids.partition(topic, requested.partition()));
+            Partition led = KafkaErrors.led(topics, found.get());
             partition = Optional.of(OffsetsApi.requireEpoch(led, requested.currentLeaderEpoch()));
             entry.watch(led);
         }
@@ -144,7 +147,7 @@ record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSessions se
         }
     }
 
-    void respond(Request request, FetchRequestData data, Connection connection) {
+    void respond(Request request, FetchRequestData data, Connection connection, Arrival arrival) {
         FetchSession session;
         try {
             session = sessions.of(data, request.version(), connection);
@@ -156,7 +159,7 @@ record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSessions se
             return;
         }
         try (FetchMemory memory = new FetchMemory(BlockPool.SHARED)) {
-            respond(request, data, session, connection, memory);
+            respond(request, data, session, connection, arrival, memory);
         } finally {
             if (!session.isKept()) {
                 session.close();
@@ -169,6 +172,7 @@ record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSessions se
             FetchRequestData data,
             FetchSession session,
             Connection connection,
+            Arrival arrival,
             FetchMemory memory) {
         boolean readsCommitted = data.isolationLevel() == IsolationLevel.READ_COMMITTED.id();
         List<PartitionFetch> fetches =
@@ -180,7 +184,8 @@ record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSessions se
                             var fetch =
                                     new PartitionFetch(
                                             entry, request.version(), readsCommitted, memory);
-                            fetch.attempt(() -> fetch.open(connection, FetchRequest.replicaId(data)));
+                            fetch.attempt(
+                                    () -> fetch.open(connection, FetchRequest.replicaId(data)));
                             return fetch;
                         });
         long wanted = wanted(fetches.stream().filter(fetch -> fetch.waiting > 0).toList());
@@ -188,11 +193,13 @@ record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSessions se
         long fair = Math.clamp(budget.free() / PARTS_OF_FREE, MIN_ROOM, Limits.FETCH_BYTES);
         int room = (int) Math.min(Math.clamp(data.maxBytes(), 0, fair), wanted);
         MemoryPool.Share share = readWithinShare(fetches, room, connection, memory);
-        connection.respond(request, response(fetches, session), request.version(), share);
+        LeaderHints hints = new LeaderHints(topics, arrival, request.version());
+        connection.respond(request, response(fetches, session, hints), request.version(), share);
     }
 
     // A new session has told the consumer nothing, so its response has all partitions.
-    private static FetchResponseData response(List<PartitionFetch> fetches, FetchSession session) {
+    private static FetchResponseData response(
+            List<PartitionFetch> fetches, FetchSession session, LeaderHints hints) {
         FetchResponseData response = new FetchResponseData().setSessionId(session.id());
         List<FetchableTopicResponse> byTopic = response.responses();
         RequestedTopic last = null;
@@ -206,6 +213,7 @@ record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSessions se
                                     .setTopicId(last.id().orElse(Uuid.ZERO_UUID)));
                 }
                 byTopic.getLast().partitions().add(fetch.result);
+                fetch.found.ifPresent(partition -> hints.add(partition, fetch.result, response));
             }
             if (fetch.result.records().sizeInBytes() > 0) {
                 session.moveToEnd(fetch.entry);

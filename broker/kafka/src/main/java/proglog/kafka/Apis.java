@@ -187,9 +187,9 @@ final class Apis {
                                         "%s version %s is not supported; use a client for Kafka 2.1 to 4"
                                                 .formatted(request.api().name, request.version())));
         if (isServed && body.data() instanceof ProduceRequestData data) {
-            produce.begin(request, data, connection);
+            produce.begin(request, data, connection, arrival);
         } else if (isServed && body.data() instanceof FetchRequestData data) {
-            fetch.respond(request, data, connection);
+            fetch.respond(request, data, connection, arrival);
         } else if (body.data() instanceof ProduceRequestData data && data.acks() == 0) {
             throw new IllegalArgumentException(
                     "Produce version %s is not supported, so these batches with acks=0 are lost; enable ApiVersions requests in the client"

@@ -2,6 +2,7 @@ package proglog.kafka;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
@@ -72,8 +73,10 @@ final class ProduceApi {
 
     /// Starts the appends, and queues the remaining work as steps of `connection`. The steps must
     /// not refer to the request, whose share of the memory is released before the commit.
-    void begin(Request request, ProduceRequestData data, Connection connection) {
+    void begin(Request request, ProduceRequestData data, Connection connection, Arrival arrival) {
         ProduceResponseData response = new ProduceResponseData();
+        LeaderHints hints = new LeaderHints(topics, arrival, request.version());
+        var found = new IdentityHashMap<PartitionProduceResponse, LogState>(2);
         FaultyRecords faulty = new FaultyRecords();
         Enlistment enlistment = new Enlistment(topics, ids, data, request.version(), connection);
         for (TopicProduceData topic : data.topicData()) {
@@ -95,6 +98,7 @@ final class ProduceApi {
                             check(data);
                             connection.caller().require(Need.PRODUCE, named.name());
                             LogState partition = ids.partition(named, sent.index());
+                            found.put(result.response(), partition);
                             Partition led = led(partition);
                             Append append = new Append(partition, led, data, connection, result);
                             var _ =
@@ -114,6 +118,7 @@ final class ProduceApi {
         Request header = new Request(request.header(), Optional.empty());
         connection.later(() -> {
             if (wantsResponse) {
+                found.forEach((result, partition) -> hints.add(partition, result, response));
                 connection.respond(
                         header, response, header.version(), connection.client().share(responses));
             } else {

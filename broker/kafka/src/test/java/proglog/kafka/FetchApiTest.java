@@ -50,9 +50,9 @@ final class FetchApiTest {
     private static final int PLENTY = 1 << 20;
 
     @AutoClose private static LoneBroker broker;
+    private static TopicIds ids;
 
     private final MemoryPool memory = new MemoryPool(PLENTY);
-    private final TopicIds ids = new TopicIds(broker.topics());
     private FetchSessions sessions = new FetchSessions(3); // a principal gets 2
     private final CompletableFuture<Thread> handler = new CompletableFuture<>();
 
@@ -62,6 +62,7 @@ final class FetchApiTest {
     @BeforeAll
     static void createTopic(@TempDir Path directory) throws IOException {
         broker = LoneBroker.start(directory);
+        ids = new TopicIds(broker.topics());
         Partition orders = broker.create("orders", Map.of());
         for (int i = 0; i < 4; i++) {
             append(orders, Compression.NONE);
@@ -77,7 +78,8 @@ final class FetchApiTest {
     private void handle(Request request, Connection connection) {
         handler.complete(Thread.currentThread());
         var asked = (FetchRequestData) request.body().orElseThrow().data();
-        new FetchApi(broker.topics(), ids, memory, sessions).respond(request, asked, connection);
+        new FetchApi(broker.topics(), ids, memory, sessions)
+                .respond(request, asked, connection, LoneBroker.ARRIVAL);
     }
 
     private static void append(Partition partition, Compression codec) {
@@ -406,7 +408,7 @@ final class FetchApiTest {
         var _ = broker.create("reborn", Map.of());
         FetchTopic old = byId("reborn", 0);
         int id = sessionById(old);
-        client.send(request().setSessionId(id).setSessionEpoch(1), BY_ID);
+        client.send(request(old).setSessionId(id).setSessionEpoch(1), BY_ID);
         awaitWaiting();
         delete("reborn");
         append(broker.create("reborn", Map.of()), Compression.NONE);

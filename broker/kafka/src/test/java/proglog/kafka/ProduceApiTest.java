@@ -72,7 +72,11 @@ final class ProduceApiTest {
     }
 
     private void handle(Request request, Connection connection) {
-        api.begin(request, (ProduceRequestData) request.body().orElseThrow().data(), connection);
+        api.begin(
+                request,
+                (ProduceRequestData) request.body().orElseThrow().data(),
+                connection,
+                LoneBroker.ARRIVAL);
     }
 
     private static MemoryRecords batch(SimpleRecord... records) {
@@ -365,7 +369,11 @@ final class ProduceApiTest {
     @Test
     void aLeaderThatRejectsABatchNeitherDeniesLeadingNorGuessesAReason() {
         var response = new PartitionProduceResponse();
-        var result = new ProduceResult(response, new PipelineOrder().of(new RequestedTopic("orders", Optional.empty()), 0, null));
+        var result =
+                new ProduceResult(
+                        response,
+                        new PipelineOrder()
+                                .of(new RequestedTopic("orders", Optional.empty()), 0, null));
 
         assertThat(
                         result.attempt(
