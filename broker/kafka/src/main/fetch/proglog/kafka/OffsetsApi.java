@@ -1,5 +1,6 @@
 package proglog.kafka;
 
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -31,7 +32,16 @@ import proglog.named.Topics;
 record OffsetsApi(Topics topics) {
 
     private static final short HAS_EPOCH_FROM = 4;
-    private static final short HAS_GREATEST_FROM = 7;
+
+    // A negative time is a code. This has the first version of each.
+    private static final Map<Long, Integer> CODES =
+            Map.of(
+                    ListOffsetsRequest.LATEST_TIMESTAMP, 1,
+                    ListOffsetsRequest.EARLIEST_TIMESTAMP, 1,
+                    ListOffsetsRequest.MAX_TIMESTAMP, 7,
+                    ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP, 8,
+                    ListOffsetsRequest.LATEST_TIERED_TIMESTAMP, 9,
+                    ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP, 11);
 
     static OffsetRange confirmed(Partition partition) {
         return partition.confirmedOffsets(Deadline.after(Limits.PATIENCE));
@@ -136,13 +146,8 @@ record OffsetsApi(Topics topics) {
         return response;
     }
 
-    // A negative time is a code.
     private static void requireKnown(long time, short version) {
-        long lowest =
-                version >= HAS_GREATEST_FROM
-                        ? ListOffsetsRequest.MAX_TIMESTAMP
-                        : ListOffsetsRequest.EARLIEST_TIMESTAMP;
-        if (time < lowest) {
+        if (time < 0 && version < CODES.getOrDefault(time, Integer.MAX_VALUE)) {
             throw Errors.UNSUPPORTED_VERSION.exception(
                     "ask for the earliest offset, the latest offset, the offset of a time, or, with"
                             + " a client for Kafka 3 or later, that of the greatest timestamp");
@@ -159,12 +164,13 @@ record OffsetsApi(Topics topics) {
                 readsCommitted
                         ? new OffsetRange(all.first(), partition.transactions().stableOffset(all))
                         : all;
-        if (time == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
+        // All records are local, so the other codes of tiered storage find no offset.
+        if (time == ListOffsetsRequest.EARLIEST_TIMESTAMP
+                || time == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP) {
             result.setOffset(held.first());
         } else if (time == ListOffsetsRequest.LATEST_TIMESTAMP) {
             result.setOffset(held.next());
-
-        } else {
+        } else if (time >= 0 || time == ListOffsetsRequest.MAX_TIMESTAMP) {
             search(partition, held, time)
                     .ifPresent(record ->
                             result.setOffset(record.offset())

@@ -221,6 +221,15 @@ final class ErrorCodesTest {
         assertThat(lookUp(7, 1001L).leaderEpoch()).isEqualTo(-1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"-4, 8, 0", "-5, 9, -1", "-6, 11, -1"})
+    void looksUpOffsetsAsKafkaDoesWithoutTieredStorage(long code, int version, long offset) {
+        assertThat(lookUp(version, code).errorCode()).isZero();
+        assertThat(lookUp(version, code).offset()).isEqualTo(offset);
+        assertThat(Errors.forCode(lookUp(version - 1, code).errorCode()))
+                .isEqualTo(Errors.UNSUPPORTED_VERSION);
+    }
+
     @Test
     void rejectsAmbiguousOffsetLookUps() {
         assertThat(Errors.forCode(lookUp(7, -1L, -2L).errorCode()))
