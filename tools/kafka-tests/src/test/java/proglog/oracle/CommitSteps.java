@@ -8,6 +8,10 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -28,6 +32,15 @@ record CommitSteps(Story story, GroupSteps group) {
         story.dice.<Runnable>of(this::commit, this::commit, this::commit, this::delete).run();
         fetch();
         group.describe();
+    }
+
+    /// Mostly the id of `topic`, and sometimes that of the first topic which has had its name.
+    static Uuid topicId(Story story, String topic) {
+        var request =
+                new MetadataRequestData()
+                        .setTopics(List.of(new MetadataRequestTopic().setName(topic)));
+        Uuid id = ((MetadataResponseData) story.play(request, 12)).topics().find(topic).topicId();
+        return id.equals(Uuid.ZERO_UUID) || story.dice.oneIn(6) ? Side.topicAlias(topic, 1) : id;
     }
 
     private List<TopicPartition> partitions() {

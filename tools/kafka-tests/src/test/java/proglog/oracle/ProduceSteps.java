@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -102,10 +103,12 @@ final class ProduceSteps {
                 new PartitionProduceData()
                         .setIndex(partition.partition())
                         .setRecords(batch.encode());
+        Uuid id = version < 13 ? Uuid.ZERO_UUID : CommitSteps.topicId(story, partition.topic());
         request.topicData()
                 .add(
                         new TopicProduceData()
                                 .setName(partition.topic())
+                                .setTopicId(id)
                                 .setPartitionData(List.of(data)));
 
         boolean isRetry = earlier.stream().anyMatch(batch::repeats);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
@@ -21,9 +22,11 @@ import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.utils.Utils;
 
 /// Reads one broker's partition. Kafka's markers take offsets and Proglog's do not, so an offset is
@@ -39,6 +42,11 @@ final class RankedPartition {
         this.connection = connection;
         this.topic = topic;
         this.index = index;
+    }
+
+    static Uuid topicId(Connection connection, String topic) {
+        var request = new MetadataRequest.Builder(List.of(topic), false).build().data();
+        return ((MetadataResponseData) connection.call(request, 12)).topics().find(topic).topicId();
     }
 
     /// Notes an acknowledged record, and returns its rank.
@@ -82,7 +90,12 @@ final class RankedPartition {
                         .setFetchOffset(position)
                         .setPartitionMaxBytes(maxBytes);
         var request = new FetchRequestData().setIsolationLevel(isolation.id());
-        request.topics().add(new FetchTopic().setTopic(topic).setPartitions(List.of(asked)));
+        request.topics()
+                .add(
+                        new FetchTopic()
+                                .setTopic(topic)
+                                .setTopicId(topicId(connection, topic))
+                                .setPartitions(List.of(asked)));
         return ((FetchResponseData) connection.call(request, version))
                 .responses()
                 .getFirst()

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
@@ -108,8 +109,13 @@ final class ReadSteps {
                             .setFetchOffset(offset(one))
                             .setPartitionMaxBytes(size())
                             .setCurrentLeaderEpoch(leaderEpoch());
+            Uuid id = version < 13 ? Uuid.ZERO_UUID : CommitSteps.topicId(story, one.topic());
             request.topics()
-                    .add(new FetchTopic().setTopic(one.topic()).setPartitions(List.of(asked)));
+                    .add(
+                            new FetchTopic()
+                                    .setTopic(one.topic())
+                                    .setTopicId(id)
+                                    .setPartitions(List.of(asked)));
         }
         story.play(request, version);
     }
@@ -137,6 +143,8 @@ final class ReadSteps {
                                                                 -2L,
                                                                 -4L,
                                                                 -5L,
+                                                                -6L,
+                                                                -7L,
                                                                 -5000L,
                                                                 0L,
                                                                 Long.MAX_VALUE))));

@@ -92,12 +92,17 @@ final class Side implements AutoCloseable {
         }
     }
 
+    /// The alias of the id of the topic that was the `number`th, from 1 on, to have this name.
+    static Uuid topicAlias(String name, int number) {
+        return new Uuid(name.hashCode(), number);
+    }
+
     private Object newAlias(Object id, Message part) {
         Object alias = id;
         Matcher member = MEMBER_ID.matcher(id.toString());
         if (id instanceof Uuid && !id.equals(Uuid.ZERO_UUID)) {
             String topic = String.valueOf(Fields.of(part).get("name"));
-            alias = new Uuid(topic.hashCode(), idCounts.merge(topic, 1, Integer::sum));
+            alias = topicAlias(topic, idCounts.merge(topic, 1, Integer::sum));
         } else if (member.matches()) {
             alias = member.group(1) + "#" + idCounts.merge(member.group(1), 1, Integer::sum);
         }

@@ -23,7 +23,7 @@ record TransactionQueries(TransactionStory played, Story story, Dice dice) {
         IsolationLevel isolation =
                 dice.mostly(IsolationLevel.READ_COMMITTED, IsolationLevel.READ_UNCOMMITTED);
         int bytes = dice.mostly(1 << 20, 1, 200);
-        int version = Math.min(12, story.version(ApiKeys.FETCH));
+        int version = story.version(ApiKeys.FETCH);
         played.ask(
                 "Fetch " + isolation,
                 "v%s of %s from %s, %s bytes".formatted(version, partition, rank, bytes),

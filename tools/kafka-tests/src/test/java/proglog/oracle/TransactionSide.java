@@ -192,7 +192,11 @@ final class TransactionSide implements AutoCloseable {
                         .setAcks((short) -1);
         var data = new PartitionProduceData().setIndex(index).setRecords(records);
         request.topicData()
-                .add(new TopicProduceData().setName(topic).setPartitionData(List.of(data)));
+                .add(
+                        new TopicProduceData()
+                                .setName(topic)
+                                .setTopicId(RankedPartition.topicId(connection, topic))
+                                .setPartitionData(List.of(data)));
         var response = (ProduceResponseData) call(request, version);
         long offset =
                 response.responses().iterator().next().partitionResponses().getFirst().baseOffset();

@@ -162,7 +162,7 @@ final class TransactionStory {
 
     int version(ApiKeys api, int bumpsFrom) {
         int any = story.version(api);
-        return bumps ? bumpsFrom : Math.min(any, bumpsFrom - 1);
+        return bumps ? Math.max(any, bumpsFrom) : Math.min(any, bumpsFrom - 1);
     }
 
     private void init() {
