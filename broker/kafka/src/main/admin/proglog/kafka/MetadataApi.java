@@ -11,9 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.message.FindCoordinatorRequestData;
-import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
@@ -21,7 +18,6 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePart
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
-import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import proglog.Deadline;
 import proglog.HostPort;
@@ -272,43 +268,5 @@ record MetadataApi(Topics topics, int autoCreated, String clusterId) {
         boolean lacksListener = leader.filter(one -> brokers.lacksListener(one.name())).isPresent();
         Errors error = lacksListener ? Errors.LISTENER_NOT_FOUND : Errors.LEADER_NOT_AVAILABLE;
         return result.setLeaderId(-1).setErrorCode(error.code());
-    }
-
-    FindCoordinatorResponseData findCoordinator(
-            FindCoordinatorRequestData request, Caller caller, Arrival arrival) {
-        if (request.keyType() == FindCoordinatorRequest.CoordinatorType.SHARE.id()) {
-            return AbsentGroups.shareCoordinator();
-        }
-        FindCoordinatorResponseData response =
-                new FindCoordinatorResponseData().setNodeId(-1).setPort(-1);
-        ApiError error =
-                KafkaErrors.ofGroup(() -> {
-                    if (request.keyType()
-                            == FindCoordinatorRequest.CoordinatorType.TRANSACTION.id()) {
-                        caller.require(Need.SEE_TRANSACTION, request.key());
-                        topics.transactions().enable(Deadline.after(ELECTION));
-                    } else {
-                        caller.require(Need.SEE_GROUP, request.key());
-                    }
-                    String node =
-                            topics.coordinator(Deadline.after(ELECTION))
-                                    .orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception)
-                                    .name();
-                    Brokers brokers = Brokers.of(topics, arrival);
-                    HostPort address =
-                            brokers.address(node)
-                                    .orElseThrow(() ->
-                                            Errors.COORDINATOR_NOT_AVAILABLE.exception(
-                                                    node
-                                                            + " lacks the listener "
-                                                            + arrival.listener().name()));
-                    response.setNodeId(brokers.id(node))
-                            .setHost(address.host())
-                            .setPort(address.port());
-                });
-        boolean isFinal = error.isSuccess() || error.exception() instanceof AuthorizationException;
-        return response.setErrorCode(
-                        (isFinal ? error.error() : Errors.COORDINATOR_NOT_AVAILABLE).code())
-                .setErrorMessage(error.message());
     }
 }

@@ -1,6 +1,6 @@
 package proglog.kafka;
 
-import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -29,15 +29,10 @@ final class AbsentGroups {
                 .setErrorMessage(NO_STREAMS_GROUPS);
     }
 
-    /// The response to a search for the coordinator of a share partition. Kafka has the same code
-    /// for the versions of FindCoordinator that the port serves.
-    static FindCoordinatorResponseData shareCoordinator() {
-        KafkaErrors.report(new ApiError(Errors.INVALID_REQUEST, NO_SHARE_GROUPS));
-        return new FindCoordinatorResponseData()
-                .setNodeId(-1)
-                .setPort(-1)
-                .setErrorCode(Errors.INVALID_REQUEST.code())
-                .setErrorMessage(NO_SHARE_GROUPS);
+    /// Rejects a search for the coordinator of a share partition, which only brokers send. Kafka
+    /// has the same code for the versions that predate share groups.
+    static ApiException noShareCoordinator() {
+        return Errors.INVALID_REQUEST.exception(NO_SHARE_GROUPS);
     }
 
     private static short reported(String message) {

@@ -66,7 +66,8 @@ final class Apis {
 
     private static final Duration LOADING = Duration.ofSeconds(2);
 
-    // These requests change nothing, and their responses can be much larger than they are.
+    // Repeating these requests changes nothing, and their responses can be much larger than they
+    // are.
     private static final Set<ApiKeys> QUERIES =
             Set.of(
                     ApiKeys.METADATA,
@@ -77,6 +78,7 @@ final class Apis {
                     ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                     ApiKeys.LIST_TRANSACTIONS,
                     ApiKeys.DESCRIBE_TRANSACTIONS,
+                    ApiKeys.FIND_COORDINATOR,
                     ApiKeys.LIST_GROUPS,
                     ApiKeys.DESCRIBE_GROUPS,
                     ApiKeys.CONSUMER_GROUP_DESCRIBE,
@@ -293,7 +295,8 @@ final class Apis {
                     throw noLogin(arrival);
             case MetadataRequestData _ ->
                     metadata.describe((MetadataRequest) body, caller, arrival);
-            case FindCoordinatorRequestData data -> metadata.findCoordinator(data, caller, arrival);
+            case FindCoordinatorRequestData data ->
+                    new FindCoordinatorApi(all).find(data, version, caller, arrival);
             case InitProducerIdRequestData data ->
                     data.transactionalId() == null
                             ? produce.newProducer(data, caller)

@@ -51,7 +51,7 @@ enum ServedVersions {
                             Map.entry(ApiKeys.LIST_OFFSETS, 11),
                             Map.entry(ApiKeys.DELETE_RECORDS, 2),
                             Map.entry(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 4),
-                            Map.entry(ApiKeys.FIND_COORDINATOR, 3),
+                            Map.entry(ApiKeys.FIND_COORDINATOR, 6),
                             Map.entry(ApiKeys.JOIN_GROUP, 9),
                             Map.entry(ApiKeys.SYNC_GROUP, 5),
                             Map.entry(ApiKeys.HEARTBEAT, 4),

@@ -341,11 +341,26 @@ final class ErrorCodesTest {
         var request = new FindCoordinatorRequestData().setKeyType(CoordinatorType.SHARE.id());
 
         var response =
-                new MetadataApi(broker.topics(), 0, "test")
-                        .findCoordinator(request, ANYONE, LoneBroker.ARRIVAL);
+                new FindCoordinatorApi(broker.topics())
+                        .find(request, (short) 3, ANYONE, LoneBroker.ARRIVAL);
 
         assertThat(response.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
         assertThat(response.errorMessage()).contains("no share groups");
+    }
+
+    @ParameterizedTest
+    @ValueSource(shorts = {4, 5, 6})
+    void namesTheCoordinatorForEachKeyThatTheClientMaySee(short version) {
+        var request = new FindCoordinatorRequestData().setCoordinatorKeys(List.of("b", "a", "a"));
+        int self = broker.topics().brokerId("a");
+
+        assertThat(
+                        new FindCoordinatorApi(broker.topics())
+                                .find(request, version, consumerOf("groups/a"), LoneBroker.ARRIVAL)
+                                .coordinators())
+                .map(one -> one.key() + " " + Errors.forCode(one.errorCode()) + " " + one.nodeId())
+                .containsExactly(
+                        "b GROUP_AUTHORIZATION_FAILED -1", "a NONE " + self, "a NONE " + self);
     }
 
     private static DescribedGroup describeGroup(String name, int version) {

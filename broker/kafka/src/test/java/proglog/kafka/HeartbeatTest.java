@@ -72,12 +72,8 @@ final class HeartbeatTest {
         assertThat(
                         List.of(
                                 AbsentGroups.shareHeartbeat().errorCode(),
-                                AbsentGroups.streamsHeartbeat().errorCode(),
-                                AbsentGroups.shareCoordinator().errorCode()))
+                                AbsentGroups.streamsHeartbeat().errorCode()))
                 .map(Errors::forCode)
-                .containsExactly(
-                        Errors.UNSUPPORTED_VERSION,
-                        Errors.UNSUPPORTED_VERSION,
-                        Errors.INVALID_REQUEST);
+                .containsOnly(Errors.UNSUPPORTED_VERSION);
     }
 }
