@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -90,20 +90,32 @@ final class KafkaConformanceTest {
     }
 
     @Test
-    void showsATopicThatItCreatesOnFirstUseOnlyInALaterAnswer() throws IOException {
+    void describesATopicInTheResponseThatCreatesItOnFirstUse() throws IOException {
+        Deadline patience = Deadline.after(Duration.ofSeconds(2));
+
         MetadataResponseTopic first = metadata("used", true);
 
-        assertThat(Errors.forCode(first.errorCode())).isEqualTo(Errors.LEADER_NOT_AVAILABLE);
-        assertThat(first.partitions()).isEmpty();
-        Background.until(() -> partitions("used") == 2);
+        assertThat(Errors.forCode(first.errorCode())).isEqualTo(Errors.NONE);
+        assertThat(first.partitions())
+                .hasSize(2)
+                .allMatch(partition -> partition.leaderId() >= 0 || patience.hasPassed());
     }
 
-    private int partitions(String topic) {
-        try {
-            return metadata(topic, true).partitions().size();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+    @Test
+    void letsAnAdminClientDescribeTopicsInPages() throws Exception {
+        admin.createTopics(List.of(TestKafka.topic("long", 3), TestKafka.topic("short", 1)))
+                .all()
+                .get();
+        var options = new DescribeTopicsOptions().partitionSizeLimitPerResponse(2);
+
+        var described = admin.describeTopics(List.of("short", "long"), options).allTopicNames();
+
+        // Only DescribeTopicPartitions has the eligible leaders.
+        assertThat(described.get().values())
+                .flatMap(topic -> topic.partitions())
+                .allMatch(partition -> List.of().equals(partition.elr()))
+                .map(partition -> partition.partition())
+                .containsExactlyInAnyOrder(0, 1, 2, 0);
     }
 
     @Test
@@ -140,7 +152,7 @@ final class KafkaConformanceTest {
                         "min.insync.replicas=1",
                         "log.retention.ms=-1",
                         "log.cleanup.policy=delete",
-                        "inter.broker.protocol.version=2.8-IV1");
+                        "inter.broker.protocol.version=4.3-IV0");
     }
 
     @Test

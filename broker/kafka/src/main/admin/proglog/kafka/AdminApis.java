@@ -13,6 +13,7 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
@@ -50,6 +51,8 @@ record AdminApis(Topics topics, String clusterId) {
                 throw Errors.INVALID_REQUEST.exception("Proglog has no quotas");
             }
             case DescribeClusterRequestData request -> cluster.describe(request, caller, arrival);
+            case DescribeTopicPartitionsRequestData request ->
+                    new TopicPagesApi(topics).describe(request, caller, arrival);
             case DescribeLogDirsRequestData request -> cluster.logDirs(request, caller);
             case DescribeQuorumRequestData request ->
                     cluster.quorum(request, body.version(), caller, arrival);

@@ -10,12 +10,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntToLongFunction;
 import java.util.function.LongToIntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
@@ -25,6 +27,7 @@ import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResp
 import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.OffsetCommitResponse;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
 import proglog.named.History;
@@ -34,10 +37,11 @@ import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
+import proglog.named.v1.LogState;
 
 /// Stores and deletes the offsets that groups commit. They are kept by the id of the partition, so
 /// a topic whose name is used again inherits none. Thread-safe.
-record CommitsApi(Topics topics, Coordinator coordinator) {
+record CommitsApi(Topics topics, TopicIds ids, Coordinator coordinator) {
 
     static final Commit NONE = Commit.newBuilder().setOffset(-1).setLeaderEpoch(-1).build();
     private static final long BYTES_OF_A_COMMIT = 64; // without metadata
@@ -45,25 +49,24 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
 
     OffsetCommitResponseData commit(OffsetCommitRequestData request, short version, Caller caller) {
         GroupsApi.requireForCommits(request.groupId(), caller);
-        request.topics()
-                .forEach(topic ->
-                        learnOf(
-                                topic.name(),
-                                topic.partitions().stream().mapToInt(one -> one.partitionIndex())));
+        boolean isById = OffsetCommitResponse.useTopicIds(version);
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         Group.Builder change = Group.newBuilder().setName(request.groupId());
         List<OffsetCommitResponsePartition> known = new ArrayList<>();
         for (var topic : request.topics()) {
             OffsetCommitResponseTopic ofTopic =
-                    new OffsetCommitResponseTopic().setName(topic.name());
+                    new OffsetCommitResponseTopic()
+                            .setName(topic.name())
+                            .setTopicId(topic.topicId());
             response.topics().add(ofTopic);
+            IntToLongFunction partitionIds = partitionIds(topic, isById, caller);
             for (var partition : topic.partitions()) {
                 var result =
                         new OffsetCommitResponsePartition()
                                 .setPartitionIndex(partition.partitionIndex());
                 ApiError error =
                         KafkaErrors.ofGroup(() -> {
-                            long id = id(topic.name(), partition.partitionIndex(), caller);
+                            long id = partitionIds.applyAsLong(partition.partitionIndex());
                             known.add(result);
                             change.putCommits(
                                     id,
@@ -90,10 +93,35 @@ record CommitsApi(Topics topics, Coordinator coordinator) {
         return response;
     }
 
+    // Returns the id of each partition of `topic`, by its index, or fails for that partition.
+    private IntToLongFunction partitionIds(
+            OffsetCommitRequestTopic topic, boolean isById, Caller caller) {
+        IntStream wanted = topic.partitions().stream().mapToInt(one -> one.partitionIndex());
+        if (!isById) {
+            learnOf(topic.name(), wanted);
+            return index -> id(topic.name(), index, caller);
+        }
+        learnOf(ids.partitions(topic.topicId()), wanted);
+        List<LogState> partitions = ids.partitions(topic.topicId());
+        return index -> {
+            if (partitions.isEmpty()) {
+                throw KafkaErrors.unknown(topics, Errors.UNKNOWN_TOPIC_ID);
+            }
+            caller.require(Need.CONSUME, partitions.getFirst().getName());
+            if (index < 0 || index >= partitions.size()) {
+                throw KafkaErrors.unknown(topics);
+            }
+            return partitions.get(index).getId();
+        };
+    }
+
     /// Refreshes the catalogue if it lacks one of these partitions of `topic`.
     void learnOf(String topic, IntStream partitions) {
-        int count = topics.partitions(topic).size();
-        if (partitions.anyMatch(index -> index >= count)) {
+        learnOf(topics.partitions(topic), partitions);
+    }
+
+    private void learnOf(List<LogState> known, IntStream wanted) {
+        if (wanted.anyMatch(index -> index >= known.size())) {
             var _ = KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH)));
         }
     }

@@ -1,7 +1,6 @@
 package proglog.kafka;
 
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,13 +8,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.apache.kafka.common.message.OffsetFetchRequestData;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
-import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartition;
-import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 import proglog.loadbalance.FanOut;
@@ -25,56 +26,56 @@ import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
+import proglog.named.v1.LogState;
 
 /// Returns the offsets that groups have committed. Thread-safe.
-record OffsetFetchApi(Topics topics, Coordinator coordinator) {
+record OffsetFetchApi(Topics topics, TopicIds ids, Coordinator coordinator) {
 
-    private static final short HAS_GROUP_ERROR_FROM = 2;
-    private static final short HAS_GROUPS_FROM = 8;
+    /// What a group has stored, by the ids of partitions.
+    ///
+    /// @param pending the partitions whose offsets an open transaction may still replace
+    private record Offsets(Map<Long, Commit> commits, Set<Long> pending) {}
 
-    OffsetFetchResponseData fetch(OffsetFetchRequestData request, short version, Caller caller) {
-        if (version < HAS_GROUPS_FROM) {
-            return fetchOne(request, version, caller);
-        }
+    /// What names a topic. The version of a request decides which of the two is on the wire.
+    private record Key(String name, Uuid id) {}
+
+    OffsetFetchResponseData fetch(OffsetFetchRequest request, Caller caller) {
         Map<String, Supplier<OffsetFetchResponseGroup>> groups = new LinkedHashMap<>();
         for (OffsetFetchRequestGroup group : request.groups()) {
             groups.putIfAbsent(
                     group.groupId(),
-                    Reauthorization.onAnyThread(
-                            () -> fetch(group, request.requireStable(), caller)));
+                    Reauthorization.onAnyThread(() -> fetch(group, request, caller)));
         }
         // A consumer's rejection reaches the server log only from the connection's thread.
         var parts = List.copyOf(groups.values());
-        return new OffsetFetchResponseData()
-                .setGroups(
-                        parts.size() == 1
-                                ? List.of(parts.getFirst().get())
-                                : FanOut.CALLS.map(parts, Supplier::get));
+        List<OffsetFetchResponseGroup> results =
+                parts.size() == 1
+                        ? List.of(parts.getFirst().get())
+                        : FanOut.CALLS.map(parts, Supplier::get);
+        return new OffsetFetchResponse.Builder(results).build(request.version()).data();
     }
 
-    // The library converts to and from the last version that has one group.
     private OffsetFetchResponseGroup fetch(
-            OffsetFetchRequestGroup group, boolean requiresStable, Caller caller) {
-        if (group.memberId() != null || group.memberEpoch() >= 0) {
-            Errors error = KafkaErrors.ofGroup(() -> requireMember(group, caller)).error();
-            if (error != Errors.NONE) {
-                return new OffsetFetchResponseGroup()
-                        .setGroupId(group.groupId())
-                        .setErrorCode(error.code());
-            }
-        }
-        short version = HAS_GROUPS_FROM - 1;
-        var alone =
-                new OffsetFetchRequestData()
-                        .setGroups(List.of(group))
-                        .setRequireStable(requiresStable);
-        var request = OffsetFetchRequest.Builder.forTopicNames(alone, false).build(version).data();
-        return new OffsetFetchResponse(fetchOne(request, version, caller), version)
-                .group(group.groupId());
+            OffsetFetchRequestGroup group, OffsetFetchRequest request, Caller caller) {
+        var response = new OffsetFetchResponseGroup().setGroupId(group.groupId());
+        ApiError error =
+                KafkaErrors.ofGroup(() -> {
+                    caller.require(Need.SEE_GROUP, group.groupId());
+                    if (group.memberId() != null || group.memberEpoch() >= 0) {
+                        requireMember(group);
+                    }
+                    Offsets offsets = read(group.groupId(), request.requireStable());
+                    response.setTopics(
+                            group.topics() == null
+                                    ? committed(offsets, caller)
+                                    : named(group, request.version(), offsets, caller));
+                });
+        return error.isSuccess()
+                ? response
+                : OffsetFetchResponse.groupError(group, error.error(), request.version());
     }
 
-    private void requireMember(OffsetFetchRequestGroup group, Caller caller) {
-        caller.require(Need.SEE_GROUP, group.groupId());
+    private void requireMember(OffsetFetchRequestGroup group) {
         String id = Objects.requireNonNullElse(group.memberId(), "");
         var _ =
                 coordinator.with(led -> {
@@ -86,100 +87,95 @@ record OffsetFetchApi(Topics topics, Coordinator coordinator) {
 
     // A consumer that is told of no commit starts over, so the groups and the topics must be
     // current.
-    private OffsetFetchResponseData fetchOne(
-            OffsetFetchRequestData request, short version, Caller caller) {
-        Map<Long, Commit> commits = new HashMap<>();
-        Set<Long> pending = new HashSet<>();
-        Errors error =
-                KafkaErrors.ofGroup(
-                                () -> {
-                                    caller.require(Need.SEE_GROUP, request.groupId());
-                                    GroupStore store = coordinator.with(Coordinator.Term::store);
-                                    CommitsApi.await(store.consensus().barrier());
-                                    if (request.requireStable()) {
-                                        pending.addAll(
-                                                topics.transactions()
-                                                        .pendingOffsets(request.groupId()));
-                                    }
-                                    commits.putAll(
-                                            store.groups()
-                                                    .getOrDefault(
-                                                            request.groupId(),
-                                                            Group.getDefaultInstance())
-                                                    .getCommitsMap());
-                                    KafkaErrors.requireCurrent(topics);
-                                })
-                        .error();
-        OffsetFetchResponseData response = new OffsetFetchResponseData().setErrorCode(error.code());
-        if (error != Errors.NONE && version >= HAS_GROUP_ERROR_FROM) {
-            return response;
-        }
-        wanted(request, commits.keySet(), caller)
-                .forEach((topic, partitions) -> {
-                    Errors own =
-                            error == Errors.NONE
-                                    ? KafkaErrors.ofGroup(() -> caller.requireToSee(topic)).error()
-                                    : error;
-                    OffsetFetchResponseTopic ofTopic =
-                            new OffsetFetchResponseTopic().setName(topic);
-                    response.topics().add(ofTopic);
-                    for (int index : partitions) {
-                        boolean isPending =
-                                own == Errors.NONE
-                                        && topics.partition(topic, index)
-                                                .filter(partition ->
-                                                        pending.contains(partition.getId()))
-                                                .isPresent();
-                        Commit commit =
-                                topics.partition(topic, index)
-                                        .filter(_ -> own == Errors.NONE && !isPending)
-                                        .filter(partition -> commits.containsKey(partition.getId()))
-                                        .map(partition ->
-                                                History.of(partition)
-                                                        .current(
-                                                                commits.getOrDefault(
-                                                                        partition.getId(),
-                                                                        CommitsApi.NONE)))
-                                        .orElse(CommitsApi.NONE);
-                        ofTopic.partitions()
-                                .add(
-                                        new OffsetFetchResponsePartition()
-                                                .setPartitionIndex(index)
-                                                .setCommittedOffset(commit.getOffset())
-                                                .setCommittedLeaderEpoch(commit.getLeaderEpoch())
-                                                .setMetadata(commit.getMetadata())
-                                                .setErrorCode(
-                                                        (isPending
-                                                                        ? Errors
-                                                                                .UNSTABLE_OFFSET_COMMIT
-                                                                        : own)
-                                                                .code()));
-                    }
-                });
-        return response;
+    private Offsets read(String group, boolean requiresStable) {
+        GroupStore store = coordinator.with(Coordinator.Term::store);
+        CommitsApi.await(store.consensus().barrier());
+        Set<Long> pending =
+                requiresStable ? Set.copyOf(topics.transactions().pendingOffsets(group)) : Set.of();
+        Group stored = store.groups().getOrDefault(group, Group.getDefaultInstance());
+        KafkaErrors.requireCurrent(topics);
+        return new Offsets(stored.getCommitsMap(), pending);
     }
 
     // Without topics, the request asks for all that have a commit.
-    private Map<String, Set<Integer>> wanted(
-            OffsetFetchRequestData request, Set<Long> committed, Caller caller) {
-        Map<String, Set<Integer>> wanted = new LinkedHashMap<>();
-        if (request.topics() != null) {
-            request.topics()
-                    .forEach(topic ->
-                            wanted.computeIfAbsent(topic.name(), _ -> new LinkedHashSet<>())
-                                    .addAll(topic.partitionIndexes()));
-            return wanted;
-        }
+    private List<OffsetFetchResponseTopics> committed(Offsets offsets, Caller caller) {
+        List<OffsetFetchResponseTopics> results = new ArrayList<>();
         topics.all()
-                .forEach((topic, partitions) -> {
-                    for (int partition = 0; partition < partitions.size(); partition++) {
-                        if (committed.contains(partitions.get(partition).getId())
-                                && caller.sees(topic)) {
-                            wanted.computeIfAbsent(topic, _ -> new LinkedHashSet<>())
-                                    .add(partition);
-                        }
+                .forEach((name, partitions) -> {
+                    var found =
+                            IntStream.range(0, partitions.size())
+                                    .filter(index ->
+                                            offsets.commits()
+                                                    .containsKey(partitions.get(index).getId()))
+                                    .mapToObj(index -> offset(partitions, index, offsets))
+                                    .toList();
+                    if (!found.isEmpty() && caller.sees(name)) {
+                        results.add(result(new Key(name, TopicIds.of(partitions)), found));
                     }
                 });
-        return wanted;
+        return results;
+    }
+
+    private List<OffsetFetchResponseTopics> named(
+            OffsetFetchRequestGroup group, short version, Offsets offsets, Caller caller) {
+        Map<Key, Set<Integer>> wanted = new LinkedHashMap<>();
+        for (var topic : group.topics()) {
+            wanted.computeIfAbsent(
+                            new Key(topic.name(), topic.topicId()), _ -> new LinkedHashSet<>())
+                    .addAll(topic.partitionIndexes());
+        }
+        boolean isById = OffsetFetchRequest.useTopicIds(version);
+        List<OffsetFetchResponseTopics> results = new ArrayList<>();
+        wanted.forEach((topic, indexes) -> {
+            List<LogState> partitions =
+                    isById ? ids.partitions(topic.id()) : topics.partitions(topic.name());
+            String name = partitions.isEmpty() ? topic.name() : partitions.getFirst().getName();
+            Errors error =
+                    isById && partitions.isEmpty()
+                            ? Errors.UNKNOWN_TOPIC_ID
+                            : KafkaErrors.ofGroup(() -> caller.requireToSee(name)).error();
+            var found =
+                    indexes.stream()
+                            .map(index ->
+                                    error == Errors.NONE
+                                            ? offset(partitions, index, offsets)
+                                            : result(index, CommitsApi.NONE, error))
+                            .toList();
+            results.add(result(topic, found));
+        });
+        return results;
+    }
+
+    private static OffsetFetchResponsePartitions offset(
+            List<LogState> partitions, int index, Offsets offsets) {
+        if (index < 0 || index >= partitions.size()) {
+            return result(index, CommitsApi.NONE, Errors.NONE);
+        }
+        LogState partition = partitions.get(index);
+        if (offsets.pending().contains(partition.getId())) {
+            return result(index, CommitsApi.NONE, Errors.UNSTABLE_OFFSET_COMMIT);
+        }
+        Commit commit = offsets.commits().get(partition.getId());
+        return result(
+                index,
+                commit == null ? CommitsApi.NONE : History.of(partition).current(commit),
+                Errors.NONE);
+    }
+
+    private static OffsetFetchResponseTopics result(
+            Key topic, List<OffsetFetchResponsePartitions> partitions) {
+        return new OffsetFetchResponseTopics()
+                .setName(topic.name())
+                .setTopicId(topic.id())
+                .setPartitions(partitions);
+    }
+
+    private static OffsetFetchResponsePartitions result(int index, Commit commit, Errors error) {
+        return new OffsetFetchResponsePartitions()
+                .setPartitionIndex(index)
+                .setCommittedOffset(commit.getOffset())
+                .setCommittedLeaderEpoch(commit.getLeaderEpoch())
+                .setMetadata(commit.getMetadata())
+                .setErrorCode(error.code());
     }
 }

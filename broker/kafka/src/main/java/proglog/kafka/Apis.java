@@ -56,6 +56,7 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
 import org.apache.kafka.common.requests.ListConfigResourcesRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.OffsetFetchRequest;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.kafka.KafkaListener.Protocol;
@@ -71,6 +72,7 @@ final class Apis {
     private static final Set<ApiKeys> QUERIES =
             Set.of(
                     ApiKeys.METADATA,
+                    ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
                     ApiKeys.DESCRIBE_ACLS,
                     ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
                     ApiKeys.DESCRIBE_LOG_DIRS,
@@ -116,14 +118,15 @@ final class Apis {
             Meter meter) {
         this.all = all;
         this.served = served;
-        metadata = new MetadataApi(all, autoCreated, clusterId);
+        TopicIds ids = new TopicIds(all);
+        metadata = new MetadataApi(all, ids, autoCreated, clusterId);
         produce = new ProduceApi(all, received, responses);
-        fetch = new FetchApi(all, new TopicIds(all), responses, sessions);
+        fetch = new FetchApi(all, ids, responses, sessions);
         offsets = new OffsetsApi(all);
         groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
         epochGroups = new EpochGroupsApi(all, coordinator);
-        commits = new CommitsApi(all, coordinator);
-        offsetFetch = new OffsetFetchApi(all, coordinator);
+        commits = new CommitsApi(all, ids, coordinator);
+        offsetFetch = new OffsetFetchApi(all, ids, coordinator);
         LateRequests late = new LateRequests(all, coordinator::resignedNanos);
         transactions = new TransactionsApi(all, late);
         transactionOffsets = new TransactionOffsetsApi(all, coordinator, commits, late);
@@ -331,7 +334,7 @@ final class Apis {
             case DescribeGroupsRequestData data -> groups.describe(data, version, caller);
             case DeleteGroupsRequestData data -> groups.delete(data, caller);
             case OffsetCommitRequestData data -> commits.commit(data, version, caller);
-            case OffsetFetchRequestData data -> offsetFetch.fetch(data, version, caller);
+            case OffsetFetchRequestData _ -> offsetFetch.fetch((OffsetFetchRequest) body, caller);
             case OffsetDeleteRequestData data -> commits.delete(data, caller);
             case CreateTopicsRequestData data -> topics.create(data, caller);
             case CreatePartitionsRequestData data -> topics.grow(data, caller);

@@ -49,6 +49,9 @@ final class Limits {
 
     static final int FETCH_BYTES = 4 << 20;
 
+    /// Of a response to DescribeTopicPartitions; Kafka's `max.request.partition.size.limit`.
+    static final int PAGE_PARTITIONS = 2000;
+
     /// Of all fetch sessions together.
     static final int SESSION_PARTITIONS =
             Math.clamp(Runtime.getRuntime().maxMemory() >> 14, 1, 1 << 20);

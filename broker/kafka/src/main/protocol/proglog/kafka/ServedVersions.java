@@ -11,18 +11,18 @@ enum ServedVersions {
     WITHOUT_SASL,
     WITH_SASL;
 
-    /// The newest release of Kafka of which the port has the latest version of each request that it
-    /// serves.
-    static final String KAFKA_RELEASE = "2.8-IV1";
+    /// The release of Kafka whose clients find all their versions of each request that is served.
+    static final String KAFKA_RELEASE = "4.3-IV0";
 
-    // Later versions bring topic ids in place of names, two-phase commit or tiered storage.
+    // The numbers are written out, so that a new library offers no version that no handler knows.
     private static final Map<ApiKeys, Integer> LATEST =
             new EnumMap<>(
                     Map.ofEntries(
                             Map.entry(ApiKeys.API_VERSIONS, 4),
                             Map.entry(ApiKeys.SASL_HANDSHAKE, 1),
                             Map.entry(ApiKeys.SASL_AUTHENTICATE, 2),
-                            Map.entry(ApiKeys.METADATA, 12),
+                            Map.entry(ApiKeys.METADATA, 13),
+                            Map.entry(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, 0),
                             Map.entry(ApiKeys.DESCRIBE_ACLS, 3),
                             Map.entry(ApiKeys.CREATE_ACLS, 3),
                             Map.entry(ApiKeys.DELETE_ACLS, 3),
@@ -31,7 +31,7 @@ enum ServedVersions {
                             Map.entry(ApiKeys.DESCRIBE_CLIENT_QUOTAS, 1),
                             Map.entry(ApiKeys.ALTER_CLIENT_QUOTAS, 1),
                             Map.entry(ApiKeys.DESCRIBE_CLUSTER, 2),
-                            Map.entry(ApiKeys.DESCRIBE_LOG_DIRS, 4),
+                            Map.entry(ApiKeys.DESCRIBE_LOG_DIRS, 5),
                             Map.entry(ApiKeys.DESCRIBE_QUORUM, 2),
                             Map.entry(ApiKeys.DESCRIBE_PRODUCERS, 0),
                             Map.entry(ApiKeys.ELECT_LEADERS, 2),
@@ -60,8 +60,8 @@ enum ServedVersions {
                             Map.entry(ApiKeys.CONSUMER_GROUP_DESCRIBE, 1),
                             Map.entry(ApiKeys.SHARE_GROUP_HEARTBEAT, 1),
                             Map.entry(ApiKeys.STREAMS_GROUP_HEARTBEAT, 0),
-                            Map.entry(ApiKeys.OFFSET_COMMIT, 9),
-                            Map.entry(ApiKeys.OFFSET_FETCH, 9),
+                            Map.entry(ApiKeys.OFFSET_COMMIT, 10),
+                            Map.entry(ApiKeys.OFFSET_FETCH, 10),
                             Map.entry(ApiKeys.OFFSET_DELETE, 0),
                             Map.entry(ApiKeys.LIST_GROUPS, 5),
                             Map.entry(ApiKeys.DESCRIBE_GROUPS, 6),

@@ -33,6 +33,14 @@ final class TopicIds {
         return new Uuid(first.getId(), first.getCreatedMillis());
     }
 
+    /// The partitions of the topic with `id`, and never those of a later topic of its name; empty
+    /// if this node knows no such topic.
+    List<LogState> partitions(Uuid id) {
+        return name(id).map(topics::partitions)
+                .filter(found -> !found.isEmpty() && of(found).equals(id))
+                .orElse(List.of());
+    }
+
     /// The name of the topic with `id`, as far as this node knows. Only the first miss after a
     /// change of the catalogue visits all topics.
     Optional<String> name(Uuid id) {

@@ -48,6 +48,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
@@ -56,6 +57,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.OffsetDeleteResponse;
+import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,7 +97,7 @@ final class ErrorCodesTest {
         coordinator = new Coordinator(GroupSource.of(broker.topics()));
         topics = new TopicsApi(broker.topics(), 1);
         configs = new ConfigsApi(broker.topics(), 0, LoneBroker.ARRIVAL.own());
-        commits = new CommitsApi(broker.topics(), coordinator);
+        commits = new CommitsApi(broker.topics(), broker.ids(), coordinator);
         var records =
                 MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1000, new byte[1]));
         var batch = KafkaBatch.validate(records.buffer(), KafkaBatch.MAX_WEIGHT, true);
@@ -293,9 +295,15 @@ final class ErrorCodesTest {
     void storesTheOffsetsOfAConsumerWithAnEmptyGroupId() {
         assertThat(commit("", -1, "")).isEqualTo(Errors.NONE);
 
+        var all =
+                new OffsetFetchRequestData()
+                        .setGroups(List.of(new OffsetFetchRequestGroup().setTopics(null)));
         var fetched =
-                new OffsetFetchApi(commits.topics(), commits.coordinator())
-                        .fetch(new OffsetFetchRequestData().setTopics(null), (short) 7, ANYONE);
+                new OffsetFetchApi(commits.topics(), commits.ids(), commits.coordinator())
+                        .fetch(
+                                OffsetFetchRequest.Builder.forTopicNames(all, false)
+                                        .build((short) 7),
+                                ANYONE);
         assertThat(fetched.topics().getFirst().partitions().getFirst().committedOffset()).isOne();
         assertThat(
                         Errors.forCode(
@@ -459,7 +467,7 @@ final class ErrorCodesTest {
         var asked = new MetadataRequestData().setIncludeClusterAuthorizedOperations(true);
 
         var response =
-                new MetadataApi(broker.topics(), 0, "test")
+                new MetadataApi(broker.topics(), broker.ids(), 0, "test")
                         .describe(
                                 new MetadataRequest(asked, (short) 10),
                                 consumerOf("logs/orders"),

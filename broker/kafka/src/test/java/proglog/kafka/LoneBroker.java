@@ -31,7 +31,7 @@ import proglog.security.Subject;
 import proglog.security.TlsFiles;
 
 /// Real topics on one node, without peers, discovery or Kafka's port.
-record LoneBroker(Topics topics, Parts parts) implements AutoCloseable {
+record LoneBroker(Topics topics, TopicIds ids, Parts parts) implements AutoCloseable {
 
     /// Permits each subject the one action that it is named after.
     static final Authorizer ACL =
@@ -73,7 +73,7 @@ record LoneBroker(Topics topics, Parts parts) implements AutoCloseable {
         var _ = logs.start(log, network, config, 64, ACL, Telemetry.off(), NamedLogs.Backups.NONE);
         logs.topics().announce(address);
         await(logs.topics()::seemsCurrent);
-        return new LoneBroker(logs.topics(), parts);
+        return new LoneBroker(logs.topics(), new TopicIds(logs.topics()), parts);
     }
 
     static Deadline deadline() {

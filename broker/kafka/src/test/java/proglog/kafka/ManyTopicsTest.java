@@ -139,17 +139,14 @@ final class ManyTopicsTest {
         var expected = List.of(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.NONE);
 
         assertThat(
-                        new MetadataApi(broker.topics(), 1, "test")
+                        new MetadataApi(broker.topics(), broker.ids(), 1, "test")
                                 .describe(
                                         new MetadataRequest.Builder(names, true).build(),
                                         ANYONE,
                                         LoneBroker.ARRIVAL)
                                 .topics())
                 .map(one -> Errors.forCode(one.errorCode()))
-                .containsExactly(
-                        Errors.LEADER_NOT_AVAILABLE,
-                        Errors.INVALID_TOPIC_EXCEPTION,
-                        Errors.LEADER_NOT_AVAILABLE);
+                .containsExactly(Errors.NONE, Errors.INVALID_TOPIC_EXCEPTION, Errors.NONE);
         assertThat(first("y").getIsImplicit()).isTrue();
         assertThat(create(false, ANYONE, "x", "y")).containsOnly(Errors.NONE);
         assertThat(topics.grow(growth, ANYONE).results())

@@ -86,6 +86,7 @@ public enum Need {
             """
             Metadata ListOffsets OffsetFetch JoinGroup ConsumerGroupHeartbeat ConsumerGroupDescribe
             DescribeTransactions DescribeLogDirs ElectLeaders ListPartitionReassignments
+            DescribeTopicPartitions
             log.v1.Log/GetServers logs.v1.Logs/{DescribeLog,GetServers,GetOffsets}
             logs.v1.Logs/{ListLogs,ListGroups} GET:/console/{logs,topics,topics/*,groups,group}
             """,
