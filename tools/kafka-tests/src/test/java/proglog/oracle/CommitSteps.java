@@ -77,6 +77,7 @@ record CommitSteps(Story story, GroupSteps group) {
                                 .add(
                                         new OffsetCommitRequestTopic()
                                                 .setName(topic)
+                                                .setTopicId(topicId(story, topic))
                                                 .setPartitions(
                                                         partitions.stream()
                                                                 .map(one -> offset(one, mayFail))
@@ -129,6 +130,10 @@ record CommitSteps(Story story, GroupSteps group) {
                                                         : topics((topic, all) ->
                                                                 new OffsetFetchRequestTopics()
                                                                         .setName(topic)
+                                                                        .setTopicId(
+                                                                                topicId(
+                                                                                        story,
+                                                                                        topic))
                                                                         .setPartitionIndexes(
                                                                                 all))));
             }

@@ -370,15 +370,17 @@ final class EpochSteps {
                                 List.of(
                                         new OffsetCommitRequestTopic()
                                                 .setName(story.name("a"))
+                                                .setTopicId(
+                                                        CommitSteps.topicId(story, story.name("a")))
                                                 .setPartitions(List.of(partition)))),
-                dice.mostly(9, 8));
+                dice.mostly(dice.of(9, 10), 8));
         var asked =
                 new OffsetFetchRequestGroup()
                         .setGroupId(group)
                         .setMemberId(isTool ? null : member.id)
                         .setMemberEpoch(epoch)
                         .setTopics(null);
-        story.play(new OffsetFetchRequestData().setGroups(List.of(asked)), 9);
+        story.play(new OffsetFetchRequestData().setGroups(List.of(asked)), dice.of(9, 10));
     }
 
     private void deleteOffsets() {

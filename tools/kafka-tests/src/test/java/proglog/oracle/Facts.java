@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponsePartition;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -34,6 +35,7 @@ final class Facts {
     private static final List<String> KEYS =
             List.of(
                     "name",
+                    "key",
                     "topic",
                     "resourceName",
                     "groupId",
@@ -95,7 +97,8 @@ final class Facts {
     private boolean isExcepted(Message part, Map<String, Object> fields, String name) {
         return switch (name) {
             case "leaderEpoch" ->
-                    part instanceof MetadataResponsePartition
+                    (part instanceof MetadataResponsePartition
+                                    || part instanceof DescribeTopicPartitionsResponsePartition)
                             && differences.include("leader epochs");
             case "sessionId" -> differences.include("fetch sessions");
             case "producerId" -> part instanceof InitProducerIdResponseData; // an arbitrary number

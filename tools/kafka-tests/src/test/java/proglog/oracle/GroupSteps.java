@@ -330,9 +330,13 @@ final class GroupSteps {
     }
 
     private void findCoordinator() {
+        int version = story.version(ApiKeys.FIND_COORDINATOR);
+        var request = new FindCoordinatorRequestData().setKeyType(dice.mostly(0, 9).byteValue());
         story.play(
-                new FindCoordinatorRequestData().setKey(name()),
-                story.version(ApiKeys.FIND_COORDINATOR));
+                version < 4
+                        ? request.setKey(name()).setKeyType(version == 0 ? 0 : request.keyType())
+                        : request.setCoordinatorKeys(dice.few(this::name)),
+                version);
     }
 
     /// Compares the group's description, and learns its state and members.

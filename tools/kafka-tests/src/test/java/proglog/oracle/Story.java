@@ -54,6 +54,8 @@ final class Story implements AutoCloseable {
     private static final Set<ApiKeys> QUERIES =
             EnumSet.of(
                     ApiKeys.METADATA,
+                    ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
+                    ApiKeys.DESCRIBE_LOG_DIRS,
                     ApiKeys.DESCRIBE_CONFIGS,
                     ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                     ApiKeys.FETCH,

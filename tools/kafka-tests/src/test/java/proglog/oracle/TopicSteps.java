@@ -20,6 +20,10 @@ import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.Cursor;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
@@ -59,6 +63,8 @@ final class TopicSteps {
                         this::replace)
                 .run();
         describe();
+        describePage();
+        describeDirectories();
         describeSettings();
     }
 
@@ -275,6 +281,36 @@ final class TopicSteps {
                                                         .setTopicId(dice.among(ids))
                                                 : new MetadataRequestTopic().setName(name())));
         story.play(request, version);
+    }
+
+    // A request for all topics would page through those of other stories.
+    private void describePage() {
+        List<String> names = Stream.generate(this::name).limit(1 + dice.below(4)).toList();
+        var request =
+                new DescribeTopicPartitionsRequestData()
+                        .setTopics(
+                                names.stream()
+                                        .map(name -> new TopicRequest().setName(name))
+                                        .toList())
+                        .setResponsePartitionLimit(dice.mostly(1 + dice.below(3), -1, 0, 5000));
+        // Kafka fails with a NullPointerException for an empty name without a cursor.
+        if (names.contains("") || dice.oneIn(2)) {
+            request.setCursor(
+                    new Cursor()
+                            .setTopicName(dice.mostly(dice.among(names), name()))
+                            .setPartitionIndex(dice.mostly(dice.below(3), -1, 9)));
+        }
+        story.play(request, story.version(ApiKeys.DESCRIBE_TOPIC_PARTITIONS));
+    }
+
+    private void describeDirectories() {
+        story.play(
+                new DescribeLogDirsRequestData(),
+                story.version(ApiKeys.DESCRIBE_LOG_DIRS),
+                "",
+                ".logDir",
+                ".totalBytes",
+                ".usableBytes");
     }
 
     private void describeSettings() {

@@ -141,8 +141,11 @@ final class TransactionSide implements AutoCloseable {
     }
 
     String findCoordinator(String id, int version) {
+        var request = new FindCoordinatorRequestData().setKeyType((byte) 1);
         return outcome(
-                call(new FindCoordinatorRequestData().setKey(id).setKeyType((byte) 1), version));
+                call(
+                        version < 4 ? request.setKey(id) : request.setCoordinatorKeys(List.of(id)),
+                        version));
     }
 
     /// @param sender with the epoch -1 for a new producer

@@ -79,10 +79,7 @@ final class TransactionStory {
 
     private void playAll() {
         int version = Math.max(1, story.version(ApiKeys.FIND_COORDINATOR));
-        ask(
-                "FindCoordinator",
-                "",
-                side -> side.findCoordinator(story.name("ann"), Math.min(3, version)));
+        ask("FindCoordinator", "", side -> side.findCoordinator(story.name("ann"), version));
         if (dice.oneIn(2)) {
             turnTo("ann");
             offsets.join();
