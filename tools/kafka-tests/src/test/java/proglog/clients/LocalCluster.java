@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Assumptions;
 import proglog.cli.FreePorts;
 
 /// The place of a cluster of `./proglog up`, and of the programs that use it. Immutable.
@@ -63,6 +64,32 @@ public final class LocalCluster {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.addFirst(PROGLOG);
         return start("", command).result();
+    }
+
+    /// Skips the test unless the shell command `check` succeeds, or clients are required.
+    void require(String what, String check) throws Exception {
+        boolean isThere = start("", List.of("sh", "-c", check)).exitCode() == 0;
+        Assumptions.assumeTrue(
+                isThere || "true".equals(System.getenv("REQUIRE_KAFKA_CLIENTS")), "needs " + what);
+    }
+
+    /// Installs a package where programs for Node find it.
+    void installFromNpm(String name, String version) throws Exception {
+        require("Node with npm", "command -v npm");
+        if (Files.notExists(directory.resolve("node_modules").resolve(name))) {
+            start(
+                            "",
+                            List.of(
+                                    "npm",
+                                    "install",
+                                    "--no-audit",
+                                    "--no-fund",
+                                    "--ignore-scripts",
+                                    "--prefix",
+                                    directory.toString(),
+                                    name + "@" + version))
+                    .result();
+        }
     }
 
     /// Downloads Kafka's broker and applications, and returns their class path.

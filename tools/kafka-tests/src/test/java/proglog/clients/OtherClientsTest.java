@@ -27,7 +27,6 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -79,12 +78,6 @@ final class OtherClientsTest {
 
     private String run(String... command) throws Exception {
         return start("", List.of(command)).result();
-    }
-
-    private void require(String what, String check) throws Exception {
-        boolean isThere = start("", List.of("sh", "-c", check)).exitCode() == 0;
-        Assumptions.assumeTrue(
-                isThere || "true".equals(System.getenv("REQUIRE_KAFKA_CLIENTS")), "needs " + what);
     }
 
     private Program tool(String input, String name, String words) throws IOException {
@@ -210,7 +203,7 @@ final class OtherClientsTest {
 
     @Test
     void kcat() throws Exception {
-        require("kcat", "command -v kcat");
+        cluster.require("kcat", "command -v kcat");
         String line =
                 printedByUp.lines().filter(one -> one.contains("kcat")).findAny().orElseThrow();
         assertThat(run("sh", "-c", line)).contains("3 brokers");
@@ -230,7 +223,7 @@ final class OtherClientsTest {
     // A rebalance would wait ten minutes for the session of the first incarnation.
     @Test
     void kcatRestartsAsAStaticMember() throws Exception {
-        require("kcat", "command -v kcat");
+        cluster.require("kcat", "command -v kcat");
         run(PROGLOG, "log", "create", "static");
         String member =
                 "-G static -X group.instance.id=pod-0 -X auto.offset.reset=earliest -X"
@@ -244,7 +237,7 @@ final class OtherClientsTest {
     // The log begins and ends with aborted records.
     @Test
     void kcatCommitsATransactionAndSkipsAbortedRecordsWithoutAWarning() throws Exception {
-        require("kcat", "command -v kcat");
+        cluster.require("kcat", "command -v kcat");
         run(PROGLOG, "log", "create", "aborts");
         abort("aborts");
         kcat("pen\nink\n", "-P -t aborts -X transactional.id=kcat");
@@ -273,24 +266,13 @@ final class OtherClientsTest {
 
     @Test
     void kafkaPython() throws Exception {
-        require("python3-kafka", PYTHON + " -c 'import kafka'");
+        cluster.require("python3-kafka", PYTHON + " -c 'import kafka'");
         assertThat(run(PYTHON, PROGRAMS + "round_trip.py", kcatFile))
                 .isEqualTo("b'4711' b'pen' [('a', b'b')]\nb'4711' None []\ncommitted 2\n");
     }
 
     private void installKafkajs() throws Exception {
-        require("Node with npm", "command -v npm");
-        if (Files.notExists(folder.resolve("node_modules/kafkajs"))) {
-            run(
-                    "npm",
-                    "install",
-                    "--no-audit",
-                    "--no-fund",
-                    "--ignore-scripts",
-                    "--prefix",
-                    folder.toString(),
-                    "kafkajs@2.2.4");
-        }
+        cluster.installFromNpm("kafkajs", "2.2.4");
     }
 
     @Test
@@ -454,7 +436,7 @@ final class OtherClientsTest {
 
         @Test
         void kcatLogsIn() throws Exception {
-            require("kcat", "command -v kcat");
+            cluster.require("kcat", "command -v kcat");
             for (String mechanism : MECHANISMS) {
                 Path file =
                         Files.writeString(folder.resolve("team.conf"), printed("kcat", mechanism));
@@ -468,7 +450,7 @@ final class OtherClientsTest {
 
         @Test
         void kafkaPythonLogsIn() throws Exception {
-            require("python3-kafka", PYTHON + " -c 'import kafka'");
+            cluster.require("python3-kafka", PYTHON + " -c 'import kafka'");
             start(PASSWORD, List.of(PYTHON, PROGRAMS + "log_in.py", servers, authority)).result();
             assertHasWritten("python");
         }
@@ -482,7 +464,7 @@ final class OtherClientsTest {
 
         @Test
         void thePromptAsksTwiceWithoutAnEcho() throws Exception {
-            require("Python", "command -v " + PYTHON);
+            cluster.require("Python", "command -v " + PYTHON);
             Path file = folder.resolve("typed");
             List<String> command =
                     List.of(
