@@ -181,8 +181,15 @@ final class PermissionTableTest {
     private List<String> denials(ApiVersion api) throws Exception {
         try (LoggedLines audit = LoggedLines.of("proglog.audit");
                 RawKafka client = kafka.raw("a", Optional.of(APP))) {
-            var request = FilledRequests.of(ApiKeys.forId(api.apiKey()), api.maxVersion());
-            var _ = client.call(request, api.maxVersion());
+            ApiKeys key = ApiKeys.forId(api.apiKey());
+            // Later versions have only topic ids, and an unknown id fails before the ACL is asked.
+            short version =
+                    switch (key) {
+                        case PRODUCE, FETCH -> 12;
+                        case OFFSET_COMMIT, OFFSET_FETCH -> 9;
+                        default -> api.maxVersion();
+                    };
+            var _ = client.call(FilledRequests.of(key, version), version);
             return audit.lines().stream()
                     .filter(line -> line.contains("denied subject=\"" + APP))
                     .toList();
