@@ -100,6 +100,11 @@ public enum Setting {
             "0",
             "number of partitions of a topic that is created on first use; 0 disables"
                     + " automatic creation"),
+    KAFKA_SETTINGS(
+            SettingType.LIST,
+            "",
+            "defaults for topics and timers of groups under Kafka's names, such as"
+                    + " num.partitions=3,log.cleanup.policy=compact"),
     TRANSACTION_MAX_TIMEOUT(
             SettingType.TIME,
             "12h",

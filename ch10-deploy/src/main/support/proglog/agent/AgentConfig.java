@@ -14,6 +14,7 @@ import proglog.discovery.Member;
 import proglog.discovery.MembershipConfig;
 import proglog.discovery.Periods;
 import proglog.kafka.KafkaConfig;
+import proglog.named.BrokerSettings;
 import proglog.observability.TelemetryConfig;
 import proglog.security.TlsFiles;
 import proglog.storage.SegmentedLogConfig;
@@ -35,6 +36,7 @@ import proglog.storage.SegmentedLogConfig;
 /// @param serviceAccount the directory of the pod's Kubernetes token, if any
 /// @param transactionMaxTimeout the longest timeout that a transactional producer may ask for
 /// @param offsetsRetention how long an idle consumer group keeps its offsets
+/// @param kafkaSettings the settings that have the names of a Kafka broker
 public record AgentConfig(
         NodeConfig node,
         InetSocketAddress rpcBind,
@@ -50,7 +52,8 @@ public record AgentConfig(
         Duration replaceAfter,
         Optional<Path> serviceAccount,
         Duration transactionMaxTimeout,
-        Duration offsetsRetention) {
+        Duration offsetsRetention,
+        BrokerSettings kafkaSettings) {
 
     private static final String NAME = "[A-Za-z0-9][-A-Za-z0-9._]{0,62}";
     private static final String CLUSTER = "[a-zA-Z][a-zA-Z0-9_-]{0,62}";
@@ -185,6 +188,42 @@ public record AgentConfig(
                 SettingType.time(Setting.OFFSETS_RETENTION.fallback()));
     }
 
+    /// Without `kafka-settings`.
+    public AgentConfig(
+            NodeConfig node,
+            InetSocketAddress rpcBind,
+            AdminPlace admin,
+            Optional<InetSocketAddress> probeBind,
+            TlsFiles server,
+            TlsFiles peer,
+            AccessFiles access,
+            TelemetryConfig telemetry,
+            Duration drainDelay,
+            int maxLogCopies,
+            Optional<KafkaConfig> kafka,
+            Duration replaceAfter,
+            Optional<Path> serviceAccount,
+            Duration transactionMaxTimeout,
+            Duration offsetsRetention) {
+        this(
+                node,
+                rpcBind,
+                admin,
+                probeBind,
+                server,
+                peer,
+                access,
+                telemetry,
+                drainDelay,
+                maxLogCopies,
+                kafka,
+                replaceAfter,
+                serviceAccount,
+                transactionMaxTimeout,
+                offsetsRetention,
+                BrokerSettings.NONE);
+    }
+
     /// The data directory.
     public Path data() {
         return node.consensus().directory();
@@ -222,7 +261,8 @@ public record AgentConfig(
                 settings.time(Setting.REPLACE_AFTER),
                 SideSettings.serviceAccount(settings),
                 SideSettings.transactionMaxTimeout(settings),
-                SideSettings.offsetsRetention(settings));
+                SideSettings.offsetsRetention(settings),
+                SideSettings.kafkaSettings(settings));
     }
 
     private static NodeConfig node(Configuration settings, Addresses addresses) {

@@ -87,6 +87,7 @@ final class Broker {
         BindableService topics =
                 parts.add(logs, NamedLogs::close)
                         .start(log, network, raft, replicas, rules, telemetry, BackupService::open);
+        logs.topics().use(config.kafkaSettings());
         logs.topics().transactions().limitTimeout(config.transactionMaxTimeout());
         logs.topics().expiry().retainOffsets(config.offsetsRetention());
         Map<String, String> common = CommonSettings.of(config);

@@ -4,7 +4,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,6 +14,7 @@ import proglog.kafka.KafkaConfig;
 import proglog.kafka.KafkaListener;
 import proglog.kafka.KafkaTls;
 import proglog.kafka.UsersFile;
+import proglog.named.BrokerSettings;
 import proglog.named.Transactions;
 import proglog.observability.TelemetryConfig;
 
@@ -57,6 +60,27 @@ final class SideSettings {
                 "TLSv1.3, TLSv1.2, or both with a comma between them");
         return new KafkaTls(
                 SettingType.clientAuth(settings.text(Setting.KAFKA_SSL_CLIENT_AUTH)), protocols);
+    }
+
+    // A value may have commas, too: log.cleanup.policy=compact,delete.
+    static BrokerSettings kafkaSettings(Configuration settings) {
+        Map<String, String> given = new HashMap<>();
+        String text = String.join(",", SettingType.list(settings.text(Setting.KAFKA_SETTINGS)));
+        for (String pair : text.isEmpty() ? new String[0] : text.split(",(?=[^,]*=)", -1)) {
+            String[] sides = pair.split("=", 2);
+            settings.require(
+                    sides.length == 2 && given.put(sides[0].strip(), sides[1]) == null,
+                    Setting.KAFKA_SETTINGS,
+                    "a list of name=value, with each name once");
+        }
+        try {
+            return BrokerSettings.of(given);
+        } catch (IllegalArgumentException invalid) {
+            throw ConfigurationException.of(
+                    Setting.KAFKA_SETTINGS,
+                    settings.given(Setting.KAFKA_SETTINGS),
+                    "valid: " + invalid.getMessage());
+        }
     }
 
     static Duration transactionMaxTimeout(Configuration settings) {

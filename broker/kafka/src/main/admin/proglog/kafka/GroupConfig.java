@@ -41,9 +41,9 @@ record GroupConfig(Topics topics, String name) {
                 .map(one ->
                         new TopicSetting(
                                 one.key(),
-                                String.valueOf(one.of(group)),
+                                String.valueOf(one.of(group, topics.brokerSettings())),
                                 one.chosen(group).isPresent(),
-                                String.valueOf(one.usual),
+                                String.valueOf(one.usual(topics.brokerSettings())),
                                 ConfigType.INT.name(),
                                 "group." + one.key()))
                 .toList();
@@ -59,7 +59,7 @@ record GroupConfig(Topics topics, String name) {
                 caller.principal(),
                 chosen -> {
                     change.accept(chosen, settings());
-                    chosen.replaceAll((key, value) -> GroupSetting.named(key).checked(value));
+                    chosen.replaceAll((key, value) -> GroupSetting.named(key).checked(value, topics.brokerSettings()));
                 });
     }
 }

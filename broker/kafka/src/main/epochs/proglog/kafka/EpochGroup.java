@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import proglog.named.BrokerSettings;
 import proglog.named.v1.GroupEntry;
 import proglog.named.v1.Roster;
 import proglog.named.v1.RosterMember;
@@ -30,10 +31,6 @@ import proglog.named.v1.RosterMember;
 /// Any response may be lost, so an assignment is repeated until its member has acknowledged it.
 final class EpochGroup {
 
-    /// The heartbeat interval of a member that waits for a partition, unless its group has chosen
-    /// one.
-    static final int WAITING_MILLIS = 250;
-
     private final String name;
     private final Map<String, EpochMember> members = new LinkedHashMap<>();
     private final Target target;
@@ -41,6 +38,7 @@ final class EpochGroup {
     private final Set<String> unstored = new HashSet<>(); // the ids of changed and removed members
     private final Set<String> storing = new HashSet<>();
     private GroupEntry settings = GroupEntry.getDefaultInstance();
+    private BrokerSettings broker = BrokerSettings.NONE;
     private int epoch;
     private long assignedAt = Long.MIN_VALUE; // when the target last changed
     private long memberBytes;
@@ -102,16 +100,14 @@ final class EpochGroup {
             response.setAssignment(member.nextAssignment());
         }
         boolean waits = handover.state(member) == MemberState.UNRELEASED_PARTITIONS;
-        GroupSetting interval = GroupSetting.HEARTBEAT_INTERVAL;
         return response.setMemberEpoch(member.epoch)
-                .setHeartbeatIntervalMs(
-                        interval.chosen(settings).orElse(waits ? WAITING_MILLIS : interval.usual));
+                .setHeartbeatIntervalMs(GroupSetting.heartbeatMillis(settings, broker, waits));
     }
 
     /// Notes that `member` is alive, and computes a new target if one is due. The assignment
     /// interval never delays a target that takes a topic from `member`, which may not see it.
     void hear(EpochMember member, TopicLayout topics, LongConsumer room, long now) {
-        if (now >= assignedAt + GroupSetting.ASSIGNMENT_INTERVAL.of(settings)
+        if (now >= assignedAt + GroupSetting.ASSIGNMENT_INTERVAL.of(settings, broker)
                 || !target.fits(member, topics)) {
             int before = target.epoch();
             epoch = target.update(epoch, members.values(), topics, room);
@@ -120,13 +116,14 @@ final class EpochGroup {
         member.heard = now;
     }
 
-    /// Takes note of the group's present `settings`.
-    void configure(GroupEntry settings) {
+    /// Takes note of the group's present `settings`, and of the defaults of its `broker`.
+    void configure(GroupEntry settings, BrokerSettings broker) {
+        this.broker = broker;
         this.settings = settings;
     }
 
     int sessionMillis() {
-        return GroupSetting.SESSION_TIMEOUT.of(settings);
+        return GroupSetting.SESSION_TIMEOUT.of(settings, broker);
     }
 
     // Not every client detects truncation, so a member that was reading a partition when it was

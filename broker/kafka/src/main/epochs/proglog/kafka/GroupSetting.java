@@ -3,44 +3,27 @@ package proglog.kafka;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
+import proglog.named.BrokerSettings;
 import proglog.named.v1.GroupEntry;
 import proglog.security.LogText;
 
-/// The settings of an [EpochGroup] in milliseconds, with Kafka's names and default bounds.
+/// The settings of an [EpochGroup] in milliseconds, with Kafka's names. The [BrokerSettings] have
+/// their defaults and bounds.
 enum GroupSetting {
-    ASSIGNMENT_INTERVAL(
-            "assignment.interval.ms",
-            0,
-            0,
-            15_000,
-            "The least time between two target assignments."),
-
-    /// The default is below the bounds, because a member learns of a change only at a heartbeat.
-    HEARTBEAT_INTERVAL(
-            "heartbeat.interval.ms",
-            1000,
-            5000,
-            15_000,
-            "The time between two heartbeats of a member."),
-
+    ASSIGNMENT_INTERVAL("assignment.interval.ms", "The least time between two target assignments."),
+    HEARTBEAT_INTERVAL("heartbeat.interval.ms", "The time between two heartbeats of a member."),
     SESSION_TIMEOUT(
-            "session.timeout.ms",
-            45_000,
-            45_000,
-            60_000,
-            "A member is removed after this long without a heartbeat.");
+            "session.timeout.ms", "A member is removed after this long without a heartbeat.");
 
-    final int usual;
+    /// The longest heartbeat interval of a member that waits for a partition, unless its group has
+    /// chosen one.
+    static final int WAITING_MILLIS = 250;
+
     final String about;
     private final String suffix;
-    private final int least;
-    private final int most;
 
-    GroupSetting(String suffix, int usual, int least, int most, String about) {
+    GroupSetting(String suffix, String about) {
         this.suffix = suffix;
-        this.usual = usual;
-        this.least = least;
-        this.most = most;
         this.about = about;
     }
 
@@ -68,12 +51,24 @@ enum GroupSetting {
         return Optional.ofNullable(group.getSettingsMap().get(key())).map(Integer::valueOf);
     }
 
-    int of(GroupEntry group) {
-        return chosen(group).orElse(usual);
+    int usual(BrokerSettings broker) {
+        return broker.number("group." + key());
+    }
+
+    int of(GroupEntry group, BrokerSettings broker) {
+        return chosen(group).orElseGet(() -> usual(broker));
+    }
+
+    /// The heartbeat interval of a member of `group`, which may be one that `waits` for a partition.
+    static int heartbeatMillis(GroupEntry group, BrokerSettings broker, boolean waits) {
+        int usual = HEARTBEAT_INTERVAL.usual(broker);
+        return HEARTBEAT_INTERVAL.chosen(group).orElse(waits ? Math.min(WAITING_MILLIS, usual) : usual);
     }
 
     /// Returns `value` as it is stored. Throws unless it is a number within the bounds.
-    String checked(String value) {
+    String checked(String value, BrokerSettings broker) {
+        int least = broker.number("group.consumer.min." + suffix);
+        int most = broker.number("group.consumer.max." + suffix);
         int millis;
         try {
             millis = Integer.parseInt(value.strip());

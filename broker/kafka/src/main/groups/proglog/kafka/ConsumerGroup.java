@@ -37,11 +37,8 @@ import proglog.named.v1.Member;
 /// just takes two rounds.
 final class ConsumerGroup {
 
-    /// The initial rebalance delay: an empty group waits this long for a further member, because
-    /// the consumers of an application usually start together.
-    static final long GATHERING = 500;
-
-    private static final long MAX_GATHERING = 3000;
+    // Each new member begins the initial delay again, up to this many times its length in all.
+    private static final int MAX_DELAYS = 6;
 
     // With these protocols, members give up all partitions before they join again.
     private static final Set<String> EAGER = Set.of("range", "roundrobin", "sticky");
@@ -63,6 +60,7 @@ final class ConsumerGroup {
     private final SequencedMap<String, Seat> seats = new LinkedHashMap<>(); // the leader first
     private final Map<String, Long> invited = new HashMap<>(); // reserved ids and their expiry
     private final Supplier<Map<Long, Integer>> presentEpochs;
+    private final long initialDelay;
     private State state;
     private int generation;
     private String protocolType;
@@ -76,7 +74,14 @@ final class ConsumerGroup {
     /// Loads a `stored` group. Its members have one session timeout to find this coordinator.
     ///
     /// @param presentEpochs the epochs of the partitions that were ever recovered, by their ids
-    ConsumerGroup(Generation stored, Supplier<Map<Long, Integer>> presentEpochs, long now) {
+    /// @param initialDelay how long an empty group waits for a further member, because the
+    ///   consumers of an application usually start together
+    ConsumerGroup(
+            Generation stored,
+            Supplier<Map<Long, Integer>> presentEpochs,
+            long initialDelay,
+            long now) {
+        this.initialDelay = initialDelay;
         this.presentEpochs = presentEpochs;
         logEpochs = stored.getLogEpochsMap();
         generation = stored.getNumber();
@@ -127,7 +132,8 @@ final class ConsumerGroup {
         protocolType = type;
         boolean gathers = state == State.EMPTY || (isNew && now < gatheredAt);
         rebalance(now);
-        gatheredAt = gathers ? Math.min(now + GATHERING, began + MAX_GATHERING) : gatheredAt;
+        long longest = Math.min(MAX_DELAYS * initialDelay, member.getRebalanceMillis());
+        gatheredAt = gathers ? Math.min(now + initialDelay, began + longest) : gatheredAt;
         tick(now);
         return response;
     }

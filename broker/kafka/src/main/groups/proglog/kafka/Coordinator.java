@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
 import proglog.consensus.Leadership;
 import proglog.grpc.Parts;
+import proglog.named.BrokerSettings;
 import proglog.named.GroupStore;
 import proglog.named.Topics;
 import proglog.named.Transactions;
@@ -41,6 +42,7 @@ final class Coordinator implements AutoCloseable {
     private static final Duration SWEEP = Duration.ofMinutes(1);
 
     private final GroupSource source;
+    private final BrokerSettings settings;
     private final GroupRoom room = new GroupRoom();
     private final Parts threads = new Parts();
     private Optional<Term> term = Optional.empty(); // guarded by this
@@ -49,11 +51,16 @@ final class Coordinator implements AutoCloseable {
 
     /// Creates a coordinator without threads, whose caller runs [#tick] and [#sweep()].
     Coordinator(GroupSource source) {
+        this(source, BrokerSettings.NONE);
+    }
+
+    private Coordinator(GroupSource source, BrokerSettings settings) {
         this.source = source;
+        this.settings = settings;
     }
 
     static Coordinator start(Topics topics) {
-        Coordinator started = new Coordinator(GroupSource.of(topics));
+        Coordinator started = new Coordinator(GroupSource.of(topics), topics.brokerSettings());
         started.threads.add(
                 BackgroundThread.repeat("kafka-groups", TICK, started::tick),
                 BackgroundThread::close);
@@ -90,13 +97,14 @@ final class Coordinator implements AutoCloseable {
                     .forEach((name, group) -> {
                         if (group.getGeneration().getMembersCount() > 0
                                 && !epochGroups.inUse().containsKey(name)) {
-                            groups.put(name, load(group));
+                            groups.put(name, load(group.getGeneration()));
                         }
                     });
         }
 
-        private ConsumerGroup load(Group stored) {
-            return new ConsumerGroup(stored.getGeneration(), known::epochs, now);
+        private ConsumerGroup load(Generation stored) {
+            int delay = settings.number("group.initial.rebalance.delay.ms");
+            return new ConsumerGroup(stored, known::epochs, delay, now);
         }
 
         long now() {
@@ -154,7 +162,7 @@ final class Coordinator implements AutoCloseable {
                         }
                         epochGroups.forget(name);
                     });
-            return groups.computeIfAbsent(name, _ -> load(stored(name)));
+            return groups.computeIfAbsent(name, _ -> load(stored(name).getGeneration()));
         }
 
         /// The group `name`, if there is one that uses the consumer protocol of KIP-848.
@@ -192,7 +200,7 @@ final class Coordinator implements AutoCloseable {
                     .ifPresent(generation -> {
                         epochGroups.forget(name);
                         Generation last = generation.putAllLogEpochs(known.epochs()).build();
-                        groups.put(name, new ConsumerGroup(last, known::epochs, now));
+                        groups.put(name, load(last));
                         open(name).rebalance(now);
                     });
         }
@@ -222,7 +230,7 @@ final class Coordinator implements AutoCloseable {
 
         /// Gives `group` the settings of the group `name`.
         void configure(String name, EpochGroup group) {
-            group.configure(known.settings(name));
+            group.configure(known.settings(name), settings);
         }
 
         /// Stores `change` after all earlier ones.

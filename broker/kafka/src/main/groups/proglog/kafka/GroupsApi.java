@@ -47,8 +47,6 @@ import proglog.security.LogText;
 /// The requests of a group's members, and those of tools about groups. Thread-safe.
 record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, MixedFormat mixed) {
 
-    private static final Duration MIN_SESSION = Duration.ofSeconds(1);
-    private static final Duration MAX_SESSION = Duration.ofMinutes(30);
     private static final Duration MAX_REBALANCE = Duration.ofDays(25); // more than a client can ask
     private static final int MAX_CLIENT_ID = 200;
     private static final short INVITES_FROM = 4; // the version in which a client can be given an id
@@ -181,7 +179,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
                 led.find(name, Errors.UNKNOWN_MEMBER_ID), memberId, instance);
     }
 
-    private static Member member(Request request, JoinGroupRequestData data, Caller caller) {
+    private Member member(Request request, JoinGroupRequestData data, Caller caller) {
         String instance = data.groupInstanceId();
         if (instance != null
                 && (instance.isEmpty() || instance.length() > Limits.GROUP_NAME_CHARACTERS)) {
@@ -189,11 +187,11 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
                     "set group.instance.id to 1 to %s characters"
                             .formatted(Limits.GROUP_NAME_CHARACTERS));
         }
-        if (data.sessionTimeoutMs() < MIN_SESSION.toMillis()
-                || data.sessionTimeoutMs() > MAX_SESSION.toMillis()) {
+        int least = topics.brokerSettings().number("group.min.session.timeout.ms");
+        int most = topics.brokerSettings().number("group.max.session.timeout.ms");
+        if (data.sessionTimeoutMs() < least || data.sessionTimeoutMs() > most) {
             throw Errors.INVALID_SESSION_TIMEOUT.exception(
-                    "set session.timeout.ms to %s to %s"
-                            .formatted(MIN_SESSION.toMillis(), MAX_SESSION.toMillis()));
+                    "set session.timeout.ms to %s to %s".formatted(least, most));
         }
         return Member.newBuilder()
                 .setId(data.memberId())

@@ -23,10 +23,11 @@ final class ConsumerGroupTest {
 
     private static final int SESSION = 10_000;
     private static final int REBALANCE = 60_000;
+    private static final int GATHERING = 500;
 
     private Map<Long, Integer> epochs = Map.of();
     private ConsumerGroup group =
-            new ConsumerGroup(Generation.getDefaultInstance(), () -> epochs, 0);
+            new ConsumerGroup(Generation.getDefaultInstance(), () -> epochs, GATHERING, 0);
     private Generation stored = Generation.getDefaultInstance();
     private long now;
 
@@ -62,7 +63,7 @@ final class ConsumerGroupTest {
     private void settleTwo() {
         var _ = enter("a", "range");
         var _ = enter("b", "range");
-        pass(ConsumerGroup.GATHERING);
+        pass(GATHERING);
         var _ = group.sync("a", 1, Map.of("b", ByteString.copyFromUtf8("b's")), now);
         stored = group.takeUnstored().orElseThrow();
         group.stored(1, true, now);
@@ -75,10 +76,10 @@ final class ConsumerGroupTest {
     @Test
     void gathersMembersThatStartTogetherAndShowsTheFirstAllSubscriptions() {
         var a = enter("a", "sticky", "range");
-        pass(ConsumerGroup.GATHERING - 1);
+        pass(GATHERING - 1);
         var b = enter("b", "range", "sticky");
         var _ = enter("c", "other", "range", "sticky");
-        pass(ConsumerGroup.GATHERING - 1);
+        pass(GATHERING - 1);
         assertThat(a).isNotDone();
         pass(1);
 
@@ -91,10 +92,17 @@ final class ConsumerGroupTest {
     }
 
     @Test
+    void withoutAnInitialDelayTheFirstMemberJoinsAtOnce() {
+        group = new ConsumerGroup(stored, () -> epochs, 0, now);
+
+        assertThat(enter("a", "range").resultNow().generationId()).isOne();
+    }
+
+    @Test
     void breaksATieOfAssignorsAsKafkaDoes() {
         var a = enter("a", "range", "sticky");
         var _ = enter("b", "sticky", "range");
-        pass(ConsumerGroup.GATHERING);
+        pass(GATHERING);
 
         assertThat(a.resultNow().protocolName()).isEqualTo("sticky");
     }
@@ -114,7 +122,7 @@ final class ConsumerGroupTest {
     @Test
     void givesNoShareBeforeItIsStored() {
         var _ = enter("a", "range");
-        pass(ConsumerGroup.GATHERING);
+        pass(GATHERING);
         var share = group.sync("a", 1, Map.of("a", ByteString.copyFromUtf8("all")), now);
         assertThat(share).isNotDone();
         assertRejected(Errors.REBALANCE_IN_PROGRESS, () -> group.requireMayCommit("a", 1, now));
@@ -127,7 +135,7 @@ final class ConsumerGroupTest {
     void keepsAMemberThatHasWaitedForOneThatDied() {
         var _ = enter("a", "range");
         var _ = enter("b", "range");
-        pass(ConsumerGroup.GATHERING);
+        pass(GATHERING);
         var share = group.sync("b", 1, Map.of(), now);
         pass(SESSION);
         pass(1);
@@ -139,7 +147,7 @@ final class ConsumerGroupTest {
     @Test
     void goesOnWithAnotherCoordinatorWithoutARebalance() {
         settleTwo();
-        group = new ConsumerGroup(stored, () -> epochs, now);
+        group = new ConsumerGroup(stored, () -> epochs, GATHERING, now);
         pass(SESSION - 1);
 
         group.heartbeat("a", 1, now);
@@ -179,7 +187,7 @@ final class ConsumerGroupTest {
             assertRejected(Errors.REBALANCE_IN_PROGRESS, () -> group.heartbeat("b", 1, now));
             pass(1000);
         }
-        assertThat(now).isEqualTo(ConsumerGroup.GATHERING + REBALANCE);
+        assertThat(now).isEqualTo(GATHERING + REBALANCE);
         assertThat(a.resultNow().members()).hasSize(1);
     }
 
@@ -212,13 +220,13 @@ final class ConsumerGroupTest {
         assertThat(group.logEpoch(7)).isZero();
         var _ = rejoin("b", "range");
         assertThat(group.logEpoch(7)).isEqualTo(900);
-        assertThat(new ConsumerGroup(group.generation(), Map::of, now).logEpoch(7)).isEqualTo(900);
+        assertThat(new ConsumerGroup(group.generation(), Map::of, GATHERING, now).logEpoch(7)).isEqualTo(900);
     }
 
     @Test
     void removesMembersThatWouldKeepTheirPositionsInARebalance() {
         var _ = enter("a", "cooperative-sticky");
-        pass(ConsumerGroup.GATHERING);
+        pass(GATHERING);
 
         group.rewind(now);
 
@@ -229,7 +237,7 @@ final class ConsumerGroupTest {
     void waitsOnlySoLongForAnAssignment() {
         var _ = enter("a", "range");
         var _ = enter("b", "range");
-        pass(ConsumerGroup.GATHERING);
+        pass(GATHERING);
         var share = group.sync("b", 1, Map.of(), now);
         while (!share.isDone() && now < 2 * REBALANCE) {
             group.heartbeat("a", 1, now);
@@ -299,7 +307,7 @@ final class ConsumerGroupTest {
     @Test
     void respondsToARetriedSyncAndRestartsTheSessionAfterASlowStore() {
         var _ = enter("a", "range");
-        pass(ConsumerGroup.GATHERING);
+        pass(GATHERING);
         var first = group.sync("a", 1, Map.of(), now);
         var _ = group.sync("a", 1, Map.of(), now);
         pass(SESSION);

@@ -16,6 +16,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import proglog.named.BrokerSettings;
 import proglog.named.ScriptedGroups;
 import proglog.named.v1.GroupEntry;
 import proglog.named.v1.Roster;
@@ -205,7 +206,7 @@ final class EpochGroupSimulationTest {
                     GroupEntry.newBuilder()
                             .putSettings(
                                     "consumer.assignment.interval.ms", seed % 3 == 0 ? "4000" : "0")
-                            .build());
+                            .build(), BrokerSettings.NONE);
             Heartbeat heartbeat = Heartbeats.of(request.setInstanceId(one.instance.orElse(null)));
             var response = group.heartbeat(heartbeat, topics, _ -> {}, now);
             while (groups.pending(Heartbeats.GROUP, group, one.id).isPresent()) {

@@ -14,6 +14,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import proglog.named.BrokerSettings;
 import proglog.named.v1.GroupEntry;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Recovery;
@@ -48,7 +49,7 @@ final class EpochGroupTest {
         assertThat(send(owning("ann", 2, both)).memberEpoch()).isEqualTo(2);
         var waiting = send(plain("bob", 3));
         assertThat(waiting.assignment()).isNull();
-        assertThat(waiting.heartbeatIntervalMs()).isEqualTo(EpochGroup.WAITING_MILLIS);
+        assertThat(waiting.heartbeatIntervalMs()).isEqualTo(GroupSetting.WAITING_MILLIS);
         assertThat(group.state()).isEqualTo("Reconciling");
 
         assertThat(send(owning("ann", 2, kept)).memberEpoch()).isEqualTo(3);
@@ -169,7 +170,7 @@ final class EpochGroupTest {
     }
 
     private void configure(String name, int millis) {
-        group.configure(GroupEntry.newBuilder().putSettings(name, String.valueOf(millis)).build());
+        group.configure(GroupEntry.newBuilder().putSettings(name, String.valueOf(millis)).build(), BrokerSettings.NONE);
     }
 
     @Test

@@ -6,10 +6,13 @@ import static proglog.kafka.Heartbeats.join;
 import static proglog.kafka.Heartbeats.plain;
 
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import proglog.named.BrokerSettings;
+import proglog.named.v1.GroupEntry;
 
 /// What is wrong in any state of a group.
 final class HeartbeatTest {
@@ -53,14 +56,28 @@ final class HeartbeatTest {
     }
 
     @Test
+    void theBrokersSettingsGiveTheIntervalItsDefaultAndItsBounds() {
+        var broker =
+                BrokerSettings.of(
+                        Map.of(
+                                "group.consumer.heartbeat.interval.ms", "100",
+                                "group.consumer.min.heartbeat.interval.ms", "50"));
+
+        assertThat(GroupSetting.HEARTBEAT_INTERVAL.checked("50", broker)).isEqualTo("50");
+        assertThat(List.of(false, true))
+                .map(waits -> GroupSetting.heartbeatMillis(GroupEntry.getDefaultInstance(), broker, waits))
+                .containsOnly(100);
+    }
+
+    @Test
     void theIntervalHasKafkasBounds() {
         GroupSetting interval = GroupSetting.named("consumer.heartbeat.interval.ms");
 
         assertThat(List.of(" 5000", "15000"))
-                .map(interval::checked)
+                .map(value -> interval.checked(value, BrokerSettings.NONE))
                 .containsExactly("5000", "15000");
         for (String invalid : List.of("4999", "15001", "5s")) {
-            assertThatThrownBy(() -> interval.checked(invalid))
+            assertThatThrownBy(() -> interval.checked(invalid, BrokerSettings.NONE))
                     .isInstanceOf(InvalidConfigurationException.class);
         }
         assertThatThrownBy(() -> GroupSetting.named("heartbeat.interval.ms"))

@@ -34,6 +34,7 @@ public final class Topics {
     private final PinnedSnapshots pinned;
     private final Expiry expiry;
     private final ProducerIds producers = new ProducerIds();
+    private volatile BrokerSettings brokerSettings = BrokerSettings.NONE;
 
     /// A node of the cluster.
     ///
@@ -90,6 +91,16 @@ public final class Topics {
     /// runs on this thread whenever the search has advanced, and may end it by throwing.
     public Optional<Moment> moment(Runnable onProgress) {
         return Moment.take(new BackupSources(routes, pinned), onProgress);
+    }
+
+    /// Sets the node's settings that have Kafka's names. Call this before the node serves clients.
+    public void use(BrokerSettings settings) {
+        brokerSettings = settings;
+    }
+
+    /// The node's settings that have Kafka's names.
+    public BrokerSettings brokerSettings() {
+        return brokerSettings;
     }
 
     /// The hold on deletion by age, and the retention of offsets.

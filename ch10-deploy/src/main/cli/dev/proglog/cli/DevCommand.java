@@ -263,6 +263,9 @@ final class DevCommand implements Callable<Integer> {
         flags.put(Setting.ADMIN_PORT, String.valueOf(rpc + ADMIN_OFFSET));
         flags.put(Setting.RAFT_PORT, String.valueOf(FreePorts.row(1).getFirst()));
         flags.put(Setting.KAFKA_AUTO_CREATE, String.valueOf(kafka.autoCreatedPartitions()));
+        flags.put(
+                Setting.KAFKA_SETTINGS,
+                "group.initial.rebalance.delay.ms=0,group.consumer.heartbeat.interval.ms=100");
         kafka.offsetsRetention().ifPresent(time -> flags.put(Setting.OFFSETS_RETENTION, time));
         Map<String, String> variables = new HashMap<>(context.environment());
         variables.keySet().retainAll(VARIABLES);

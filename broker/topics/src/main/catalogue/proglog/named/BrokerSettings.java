@@ -1,0 +1,120 @@
+package proglog.named;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import proglog.security.LogText;
+
+/// The settings that a node takes under the names of a Kafka broker. Immutable.
+public final class BrokerSettings {
+
+    /// With nothing given.
+    public static final BrokerSettings NONE = new BrokerSettings(Map.of());
+
+    private static final Map<String, Range> NUMBERS =
+            Map.ofEntries(
+                    millis("group.initial.rebalance.delay.ms", 0, 500),
+                    millis("group.min.session.timeout.ms", 0, 1000),
+                    millis("group.max.session.timeout.ms", 1, 1_800_000),
+                    millis("group.consumer.assignment.interval.ms", 0, 0),
+                    millis("group.consumer.min.assignment.interval.ms", 0, 0),
+                    millis("group.consumer.max.assignment.interval.ms", 0, 15_000),
+                    // Below its bounds, because a member learns of a change only at a heartbeat.
+                    millis("group.consumer.heartbeat.interval.ms", 1, 1000),
+                    millis("group.consumer.min.heartbeat.interval.ms", 1, 5000),
+                    millis("group.consumer.max.heartbeat.interval.ms", 1, 15_000),
+                    millis("group.consumer.session.timeout.ms", 1, 45_000),
+                    millis("group.consumer.min.session.timeout.ms", 1, 45_000),
+                    millis("group.consumer.max.session.timeout.ms", 1, 60_000));
+
+    private record Range(int least, int most, int usual) {}
+
+    private final SortedMap<String, String> given;
+
+    private BrokerSettings(Map<String, String> given) {
+        this.given = Collections.unmodifiableSortedMap(new TreeMap<>(given));
+    }
+
+    private static Map.Entry<String, Range> millis(String name, int least, int usual) {
+        return Map.entry(name, new Range(least, Integer.MAX_VALUE, usual));
+    }
+
+    /// Throws an `IllegalArgumentException` that names the setting, if a name is unknown or a value
+    /// invalid.
+    public static BrokerSettings of(Map<String, String> settings) {
+        Map<String, String> checked = new TreeMap<>(settings);
+        checked.replaceAll(BrokerSettings::check);
+        BrokerSettings all = new BrokerSettings(checked);
+        all.requireOrder("group.min.session.timeout.ms", "group.max.session.timeout.ms", 0);
+        all.requireOrder(
+                "group.consumer.heartbeat.interval.ms", "group.consumer.session.timeout.ms", 1);
+        return all;
+    }
+
+    private static String check(String name, String value) {
+        Range range = NUMBERS.get(name);
+        if (range == null) {
+            throw new IllegalArgumentException(
+                    "'%s' is not among the broker settings in docs/reference/settings.md"
+                            .formatted(LogText.of(name)));
+        }
+        return String.valueOf(whole(name, value, range.least(), range.most()));
+    }
+
+    private static long whole(String name, String value, long least, long most) {
+        if (value.strip().matches("-?\\d{1,18}")) {
+            long number = Long.parseLong(value.strip());
+            if (number >= least && number <= most) {
+                return number;
+            }
+        }
+        throw new IllegalArgumentException(
+                "%s is '%s', must be a whole number from %s to %s"
+                        .formatted(name, LogText.of(value), least, most));
+    }
+
+    private void requireOrder(String lower, String higher, int gap) {
+        if (number(higher) - number(lower) < gap) {
+            throw new IllegalArgumentException(
+                    "%s is %s, must be %s %s, which is %s"
+                            .formatted(
+                                    lower,
+                                    number(lower),
+                                    gap == 0 ? "at most" : "below",
+                                    higher,
+                                    number(higher)));
+        }
+    }
+
+    /// The values that were given, by name.
+    public SortedMap<String, String> given() {
+        return given;
+    }
+
+    /// The given value of a setting of groups, or else its default.
+    public int number(String name) {
+        String value = given.get(name);
+        return value != null
+                ? Integer.parseInt(value)
+                : Objects.requireNonNull(NUMBERS.get(name), name).usual();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof BrokerSettings settings && given.equals(settings.given);
+    }
+
+    @Override
+    public int hashCode() {
+        return given.hashCode();
+    }
+
+    /// As the setting `kafka-settings` spells them.
+    @Override
+    public String toString() {
+        return given.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+    }
+}
