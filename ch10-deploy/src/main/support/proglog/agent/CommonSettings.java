@@ -37,6 +37,8 @@ final class CommonSettings {
                         ? "0s"
                         : time(raft.retainAge()));
         values.put(Setting.REPLACE_AFTER, time(config.replaceAfter()));
+        String ofBroker = config.kafkaSettings().toString();
+        values.put(Setting.KAFKA_SETTINGS, ofBroker.isEmpty() ? "not set" : ofBroker);
         List<KafkaListener> listeners =
                 config.kafka().map(KafkaConfig::listeners).orElse(List.of());
         boolean hasPort = listeners.stream().anyMatch(CommonSettings::isKafkaPort);

@@ -88,6 +88,17 @@ final class DifferingNodeTest {
     }
 
     @Test
+    void theOrderOfTheSettingsUnderKafkasNamesDoesNotCount() {
+        assertThat(
+                        common(
+                                Map.of(
+                                        Setting.KAFKA_SETTINGS,
+                                        "num.partitions=3, log.cleanup.policy=compact,delete")))
+                .containsEntry(
+                        "kafka-settings", "log.cleanup.policy=compact,delete,num.partitions=3");
+    }
+
+    @Test
     void onlyThePresenceOfKafkasPortCounts() {
         assertThat(common(Map.of(Setting.KAFKA_PORT, "9092")))
                 .isEqualTo(common(Map.of(Setting.KAFKA_PORT, "9093")))

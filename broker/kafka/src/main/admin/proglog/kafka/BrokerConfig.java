@@ -1,8 +1,9 @@
 package proglog.kafka;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -12,6 +13,7 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.Altera
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
+import proglog.named.BrokerSettings;
 import proglog.named.TopicSetting;
 import proglog.named.Topics;
 import proglog.named.v1.CopyState;
@@ -23,12 +25,29 @@ import proglog.named.v1.LogState;
 /// @param autoCreated the partitions of a topic that is created on first use, or 0
 record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
 
+    private static final String PARTITIONS = "num.partitions";
     private static final Pattern ONLY_OF_TOPICS =
             Pattern.compile(".*\\.throttled\\.replicas|remote\\.(storage|log)\\..*|errors\\..*");
 
     /// Whether a broker of Kafka has a default for `setting`.
     static boolean hasDefaultOf(TopicSetting setting) {
         return !ONLY_OF_TOPICS.matcher(setting.name()).matches();
+    }
+
+    /// The partitions of a topic whose creator does not say. Without `num.partitions`, they are
+    /// those of a topic that is created on first use.
+    static int partitions(Topics topics, int autoCreated) {
+        BrokerSettings settings = topics.brokerSettings();
+        return settings.given().containsKey(PARTITIONS)
+                ? settings.number(PARTITIONS)
+                : Math.max(1, autoCreated);
+    }
+
+    /// The source of the value of the broker's setting `name`.
+    static ConfigSource source(String name, BrokerSettings settings) {
+        return settings.given().containsKey(name)
+                ? ConfigSource.STATIC_BROKER_CONFIG
+                : ConfigSource.DEFAULT_CONFIG;
     }
 
     /// All settings, by name. As in Kafka, a broker describes only itself.
@@ -40,11 +59,24 @@ record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
                     "this is the broker %s; ask each broker for its own settings".formatted(id));
         }
         int replicas = Math.min(3, brokers.nodes().size());
-        return Stream.of(own(brokers, replicas), ofListeners(), defaults(replicas))
+        Map<String, DescribeConfigsResourceResult> all = new TreeMap<>();
+        Stream.of(own(brokers, replicas), ofListeners(), defaults(replicas), given())
                 .flatMap(some -> some)
-                .map(one -> withSynonyms ? withSynonym(one) : one)
-                .sorted(Comparator.comparing(DescribeConfigsResourceResult::name))
-                .toList();
+                .forEach(one -> all.putIfAbsent(one.name(), one));
+        return all.values().stream().map(one -> withSynonyms ? withSynonym(one) : one).toList();
+    }
+
+    // Those that are no default of a topic are numbers.
+    private Stream<DescribeConfigsResourceResult> given() {
+        return topics.brokerSettings().given().entrySet().stream()
+                .map(one ->
+                        setting(one.getKey(), one.getValue(), aboutGiven())
+                                .setConfigType(ConfigType.INT.id()));
+    }
+
+    private static String aboutGiven() {
+        return DevAdvice.choose(
+                "Set by the KAFKA_ variable of this name.", "Set by kafka-settings.");
     }
 
     private Stream<DescribeConfigsResourceResult> own(Brokers brokers, int replicas) {
@@ -68,7 +100,7 @@ record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
                         "This is Proglog. It has at least this release's version of each request"
                                 + " that it serves."),
                 setting("node.id", id, "The id of the node " + topics.self() + "."),
-                setting("num.partitions", Math.max(1, autoCreated), autoCreate),
+                setting(PARTITIONS, partitions(topics, autoCreated), aboutGiven()),
                 setting(
                         "offsets.retention.minutes",
                         Math.toIntExact(topics.expiry().offsetsRetention().time().toMinutes()),
@@ -83,7 +115,7 @@ record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
                         "transaction.max.timeout.ms",
                         Math.toIntExact(topics.transactions().maxTimeout().toMillis()),
                         DevAdvice.choose(
-                                "Set by PROGLOG_TRANSACTION_MAX_TIMEOUT.",
+                                "Set by the KAFKA_ variable of this name.",
                                 "Set by transaction-max-timeout.")));
     }
 
@@ -116,7 +148,8 @@ record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
                                         one.defaultValue(),
                                         "The default of a topic's " + one.name() + ".")
                                 .setConfigType(ConfigType.valueOf(one.type()).id())
-                                .setConfigSource(ConfigSource.DEFAULT_CONFIG.id()));
+                                .setConfigSource(
+                                        source(one.brokerName(), topics.brokerSettings()).id()));
     }
 
     private static DescribeConfigsResourceResult setting(String name, Object value, String about) {

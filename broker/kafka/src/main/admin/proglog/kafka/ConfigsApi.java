@@ -118,7 +118,10 @@ record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
                         result.configs()
                                 .add(
                                         TopicConfig.described(
-                                                one, ConfigSource.TOPIC_CONFIG, withSynonyms)));
+                                                one,
+                                                ConfigSource.TOPIC_CONFIG,
+                                                topics.brokerSettings(),
+                                                withSynonyms)));
     }
 
     /// Lists the topics, the brokers, and the groups that have settings.

@@ -27,7 +27,11 @@ record GroupConfig(Topics topics, String name) {
     List<DescribeConfigsResourceResult> describe(boolean withSynonyms) {
         return settings().stream()
                 .map(one ->
-                        TopicConfig.described(one, ConfigSource.GROUP_CONFIG, withSynonyms)
+                        TopicConfig.described(
+                                        one,
+                                        ConfigSource.GROUP_CONFIG,
+                                        topics.brokerSettings(),
+                                        withSynonyms)
                                 .setDocumentation(GroupSetting.named(one.name()).about))
                 .toList();
     }
@@ -59,7 +63,8 @@ record GroupConfig(Topics topics, String name) {
                 caller.principal(),
                 chosen -> {
                     change.accept(chosen, settings());
-                    chosen.replaceAll((key, value) -> GroupSetting.named(key).checked(value, topics.brokerSettings()));
+                    chosen.replaceAll((key, value) ->
+                            GroupSetting.named(key).checked(value, topics.brokerSettings()));
                 });
     }
 }

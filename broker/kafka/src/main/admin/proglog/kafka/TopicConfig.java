@@ -19,6 +19,7 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 import org.jspecify.annotations.Nullable;
 import proglog.grpc.RejectedException;
+import proglog.named.BrokerSettings;
 import proglog.named.TopicSetting;
 import proglog.security.LogText;
 
@@ -42,22 +43,26 @@ final class TopicConfig {
     }
 
     /// As in Kafka, the response to a creation spells a value as the request did.
-    static CreatableTopicConfigs created(TopicSetting setting, Map<String, String> sent) {
+    static CreatableTopicConfigs created(
+            TopicSetting setting, Map<String, String> sent, BrokerSettings broker) {
         return new CreatableTopicConfigs()
                 .setName(setting.name())
                 .setValue(sent.getOrDefault(setting.name(), setting.value()))
-                .setConfigSource(source(setting, ConfigSource.TOPIC_CONFIG));
+                .setConfigSource(source(setting, ConfigSource.TOPIC_CONFIG, broker));
     }
 
     /// @param chosen the source to show if the setting was chosen
     static DescribeConfigsResourceResult described(
-            TopicSetting setting, ConfigSource chosen, boolean withSynonyms) {
+            TopicSetting setting,
+            ConfigSource chosen,
+            BrokerSettings broker,
+            boolean withSynonyms) {
         var result =
                 new DescribeConfigsResourceResult()
                         .setName(setting.name())
                         .setValue(setting.value())
                         .setConfigType(ConfigType.valueOf(setting.type()).id())
-                        .setConfigSource(source(setting, chosen));
+                        .setConfigSource(source(setting, chosen, broker));
         if (withSynonyms) {
             if (setting.isChosen()) {
                 result.synonyms().add(synonym(setting.name(), setting.value(), chosen));
@@ -68,7 +73,7 @@ final class TopicConfig {
                                 synonym(
                                         setting.brokerName(),
                                         setting.defaultValue(),
-                                        ConfigSource.DEFAULT_CONFIG));
+                                        BrokerConfig.source(setting.brokerName(), broker)));
             }
         }
         return result;
@@ -78,8 +83,9 @@ final class TopicConfig {
         return new DescribeConfigsSynonym().setName(name).setValue(value).setSource(source.id());
     }
 
-    private static byte source(TopicSetting setting, ConfigSource chosen) {
-        return (setting.isChosen() ? chosen : ConfigSource.DEFAULT_CONFIG).id();
+    private static byte source(TopicSetting setting, ConfigSource chosen, BrokerSettings broker) {
+        return (setting.isChosen() ? chosen : BrokerConfig.source(setting.brokerName(), broker))
+                .id();
     }
 
     /// The settings of a new topic. Of two values for one name, the last counts.

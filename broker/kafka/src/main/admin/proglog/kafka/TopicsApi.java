@@ -115,7 +115,9 @@ record TopicsApi(Topics topics, int usualPartitions) {
                     .setReplicationFactor((short) Math.min(3, nodes))
                     .setConfigs(
                             topics.settings(first).stream()
-                                    .map(one -> TopicConfig.created(one, settings))
+                                    .map(one ->
+                                            TopicConfig.created(
+                                                    one, settings, topics.brokerSettings()))
                                     .toList());
         };
     }

@@ -59,10 +59,13 @@ enum GroupSetting {
         return chosen(group).orElseGet(() -> usual(broker));
     }
 
-    /// The heartbeat interval of a member of `group`, which may be one that `waits` for a partition.
+    /// The heartbeat interval of a member of `group`, which may be one that `waits` for a
+    /// partition.
     static int heartbeatMillis(GroupEntry group, BrokerSettings broker, boolean waits) {
         int usual = HEARTBEAT_INTERVAL.usual(broker);
-        return HEARTBEAT_INTERVAL.chosen(group).orElse(waits ? Math.min(WAITING_MILLIS, usual) : usual);
+        return HEARTBEAT_INTERVAL
+                .chosen(group)
+                .orElse(waits ? Math.min(WAITING_MILLIS, usual) : usual);
     }
 
     /// Returns `value` as it is stored. Throws unless it is a number within the bounds.

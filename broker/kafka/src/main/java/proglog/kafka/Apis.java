@@ -130,7 +130,7 @@ final class Apis {
         LateRequests late = new LateRequests(all, coordinator::resignedNanos);
         transactions = new TransactionsApi(all, late);
         transactionOffsets = new TransactionOffsetsApi(all, coordinator, commits, late);
-        topics = new TopicsApi(all, Math.max(1, autoCreated));
+        topics = new TopicsApi(all, BrokerConfig.partitions(all, autoCreated));
         configs = new ConfigsApi(all, autoCreated, listeners);
         metrics = new PortMetrics(all, meter);
         admin = new AdminApis(all, clusterId);

@@ -220,7 +220,8 @@ final class ConsumerGroupTest {
         assertThat(group.logEpoch(7)).isZero();
         var _ = rejoin("b", "range");
         assertThat(group.logEpoch(7)).isEqualTo(900);
-        assertThat(new ConsumerGroup(group.generation(), Map::of, GATHERING, now).logEpoch(7)).isEqualTo(900);
+        assertThat(new ConsumerGroup(group.generation(), Map::of, GATHERING, now).logEpoch(7))
+                .isEqualTo(900);
     }
 
     @Test

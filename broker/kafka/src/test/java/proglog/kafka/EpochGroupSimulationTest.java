@@ -206,7 +206,8 @@ final class EpochGroupSimulationTest {
                     GroupEntry.newBuilder()
                             .putSettings(
                                     "consumer.assignment.interval.ms", seed % 3 == 0 ? "4000" : "0")
-                            .build(), BrokerSettings.NONE);
+                            .build(),
+                    BrokerSettings.NONE);
             Heartbeat heartbeat = Heartbeats.of(request.setInstanceId(one.instance.orElse(null)));
             var response = group.heartbeat(heartbeat, topics, _ -> {}, now);
             while (groups.pending(Heartbeats.GROUP, group, one.id).isPresent()) {

@@ -170,7 +170,9 @@ final class EpochGroupTest {
     }
 
     private void configure(String name, int millis) {
-        group.configure(GroupEntry.newBuilder().putSettings(name, String.valueOf(millis)).build(), BrokerSettings.NONE);
+        group.configure(
+                GroupEntry.newBuilder().putSettings(name, String.valueOf(millis)).build(),
+                BrokerSettings.NONE);
     }
 
     @Test

@@ -65,7 +65,9 @@ final class HeartbeatTest {
 
         assertThat(GroupSetting.HEARTBEAT_INTERVAL.checked("50", broker)).isEqualTo("50");
         assertThat(List.of(false, true))
-                .map(waits -> GroupSetting.heartbeatMillis(GroupEntry.getDefaultInstance(), broker, waits))
+                .map(waits ->
+                        GroupSetting.heartbeatMillis(
+                                GroupEntry.getDefaultInstance(), broker, waits))
                 .containsOnly(100);
     }
 

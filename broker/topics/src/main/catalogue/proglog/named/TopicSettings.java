@@ -11,8 +11,8 @@ import proglog.named.v1.LogState;
 /// The settings of the topic of `partition`. [SettingRule] lists them. Immutable.
 ///
 /// The retention also has fields of its own in `partition`. Those fields decide, because a node of
-/// an earlier version changes only them. A parameter `usual` is a partition with the node's default
-/// retention.
+/// an earlier version changes only them. A parameter `usual` is a partition with the node's
+/// defaults. A topic stores the defaults that it was created with, so that all its replicas agree.
 record TopicSettings(LogState partition) {
 
     private static final String AGE = "retention.ms";
@@ -20,7 +20,20 @@ record TopicSettings(LogState partition) {
     private static final List<String> TIMESTAMP_LIMITS =
             List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
 
-    /// The chosen value of a setting other than the retention, or else its default.
+    /// A partition that has `defaults` by the names of a topic's settings, and otherwise the
+    /// retention of `node`.
+    static LogState usual(LogState node, Map<String, String> defaults) {
+        Map<String, String> others = new TreeMap<>(defaults);
+        others.keySet().removeAll(List.of(AGE, BYTES));
+        return node.toBuilder()
+                .setRetainMillis(limit(defaults, AGE, node.getRetainMillis()))
+                .setRetainBytes(limit(defaults, BYTES, node.getRetainBytes()))
+                .putAllSettings(others)
+                .addAllInheritedSettings(others.keySet())
+                .build();
+    }
+
+    /// The stored value of a setting other than the retention, or else its default.
     String text(String name) {
         if (partition.containsSettings(name)) {
             return partition.getSettingsOrThrow(name);
@@ -58,10 +71,18 @@ record TopicSettings(LogState partition) {
         return compacts() || usesAppendTime() ? ClusterFormat.SETTINGS : 0;
     }
 
-    /// The settings that were chosen, in a new map. A retention that is not the usual one counts as
+    /// The settings that were chosen, in a new map. A value that is not the usual one counts as
     /// chosen.
     Map<String, String> chosen(LogState usual) {
         Map<String, String> chosen = new TreeMap<>(partition.getSettingsMap());
+        usual.getSettingsMap()
+                .forEach((name, value) -> {
+                    if (!value.equals(text(name))) {
+                        chosen.put(name, text(name));
+                    } else if (partition.getInheritedSettingsList().contains(name)) {
+                        chosen.remove(name);
+                    }
+                });
         if (limit(chosen, AGE, usual.getRetainMillis()) != partition.getRetainMillis()) {
             chosen.put(AGE, shown(partition.getRetainMillis()));
         }
@@ -90,7 +111,9 @@ record TopicSettings(LogState partition) {
                                 .filter(rule -> chosen.containsKey(rule.name())))
                 .map(rule -> {
                     String name = rule.name();
-                    String fallback = defaults.getOrDefault(name, rule.defaultValue());
+                    String fallback =
+                            usual.getSettingsOrDefault(
+                                    name, defaults.getOrDefault(name, rule.defaultValue()));
                     return new TopicSetting(
                             name,
                             chosen.getOrDefault(name, fallback),
@@ -111,11 +134,18 @@ record TopicSettings(LogState partition) {
                 value.equals(partition.getSettingsMap().get(name))
                         ? value
                         : SettingRule.of(name).check(value));
+        List<String> inherited =
+                usual.getInheritedSettingsList().stream()
+                        .filter(name -> !chosen.containsKey(name))
+                        .toList();
         TopicSettings after =
                 new TopicSettings(
                         partition.toBuilder()
                                 .clearSettings()
+                                .putAllSettings(usual.getSettingsMap())
                                 .putAllSettings(chosen)
+                                .clearInheritedSettings()
+                                .addAllInheritedSettings(inherited)
                                 .setRetainMillis(limit(chosen, AGE, usual.getRetainMillis()))
                                 .setRetainBytes(limit(chosen, BYTES, usual.getRetainBytes()))
                                 .build());
@@ -128,11 +158,14 @@ record TopicSettings(LogState partition) {
 
     /// Gives `target` these settings. The partition of the consumer groups gets only the retention.
     LogState.Builder copyTo(LogState.Builder target) {
+        LogState source =
+                target.getName().equals(PartitionNames.GROUPS)
+                        ? LogState.getDefaultInstance()
+                        : partition;
         return target.clearSettings()
-                .putAllSettings(
-                        target.getName().equals(PartitionNames.GROUPS)
-                                ? Map.of()
-                                : partition.getSettingsMap())
+                .putAllSettings(source.getSettingsMap())
+                .clearInheritedSettings()
+                .addAllInheritedSettings(source.getInheritedSettingsList())
                 .setRetainMillis(partition.getRetainMillis())
                 .setRetainBytes(partition.getRetainBytes());
     }

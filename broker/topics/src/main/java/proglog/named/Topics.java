@@ -34,7 +34,6 @@ public final class Topics {
     private final PinnedSnapshots pinned;
     private final Expiry expiry;
     private final ProducerIds producers = new ProducerIds();
-    private volatile BrokerSettings brokerSettings = BrokerSettings.NONE;
 
     /// A node of the cluster.
     ///
@@ -95,12 +94,12 @@ public final class Topics {
 
     /// Sets the node's settings that have Kafka's names. Call this before the node serves clients.
     public void use(BrokerSettings settings) {
-        brokerSettings = settings;
+        routes.settings().set(settings);
     }
 
     /// The node's settings that have Kafka's names.
     public BrokerSettings brokerSettings() {
-        return brokerSettings;
+        return routes.brokerSettings();
     }
 
     /// The hold on deletion by age, and the retention of offsets.
@@ -284,7 +283,7 @@ public final class Topics {
         return new TopicSettings(first).describe(usual(), node.config().segmentBytes());
     }
 
-    /// A partition that has only the retention of the node's settings.
+    /// A partition that has only the node's defaults for topics.
     public LogState usual() {
         return changes.usual();
     }

@@ -5,7 +5,9 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -18,7 +20,10 @@ import proglog.named.v1.NodesGrpc;
 import proglog.v1.GetServersResponse;
 
 /// Finds a partition, and the replica that should serve it. Thread-safe.
-record Routes(ReplicaContext node, Reconciler reconciler) {
+///
+/// @param settings those of the node that have Kafka's names
+record Routes(
+        ReplicaContext node, Reconciler reconciler, AtomicReference<BrokerSettings> settings) {
 
     /// The group of the node's network on which the nodes serve each other's requests.
     static final String NODES_GROUP = "logs";
@@ -27,6 +32,14 @@ record Routes(ReplicaContext node, Reconciler reconciler) {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration CONFIRMATION = Duration.ofSeconds(4); // half of it is waited for
     private static final Duration GROUPS_ELECTION = Duration.ofSeconds(6);
+
+    Routes(ReplicaContext node, Reconciler reconciler) {
+        this(node, reconciler, new AtomicReference<>(BrokerSettings.NONE));
+    }
+
+    BrokerSettings brokerSettings() {
+        return Objects.requireNonNull(settings.get());
+    }
 
     /// The partitions by name.
     ///

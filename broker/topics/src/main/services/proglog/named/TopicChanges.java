@@ -130,16 +130,19 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
                                 });
     }
 
-    /// A partition with the retention of this node's settings.
+    /// A partition with this node's defaults for topics.
     LogState usual() {
         ConsensusConfig usual = routes.node().config();
-        return LogState.newBuilder()
-                .setRetainBytes(usual.retainBytes() == Long.MAX_VALUE ? 0 : usual.retainBytes())
-                .setRetainMillis(
-                        usual.retainAge().equals(SegmentedLogConfig.FOREVER)
-                                ? 0
-                                : usual.retainAge().toMillis())
-                .build();
+        LogState retention =
+                LogState.newBuilder()
+                        .setRetainBytes(
+                                usual.retainBytes() == Long.MAX_VALUE ? 0 : usual.retainBytes())
+                        .setRetainMillis(
+                                usual.retainAge().equals(SegmentedLogConfig.FOREVER)
+                                        ? 0
+                                        : usual.retainAge().toMillis())
+                        .build();
+        return routes.brokerSettings().usual(retention);
     }
 
     /// Waits a moment until the nodes that are up accept no more calls for `deleted` partitions.
