@@ -4,7 +4,7 @@
 services:
   kafka:
     image: ${PROGLOG_IMAGE:-proglog:0.1.0-SNAPSHOT}
-    command: dev --port ${KAFKA_PORT:-9092} --data-dir /var/lib/proglog/dev
+    command: dev --port ${KAFKA_PORT:-9092}
     ports:
       - "127.0.0.1:${KAFKA_PORT:-9092}:${KAFKA_PORT:-9092}"
       - "127.0.0.1:${PROGLOG_PORT:-8400}:8400" # Proglog's commands

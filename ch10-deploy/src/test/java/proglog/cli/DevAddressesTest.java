@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import proglog.cli.KafkaVariables.Listener;
+import proglog.cli.DevSettings.Listener;
 
 final class DevAddressesTest {
 

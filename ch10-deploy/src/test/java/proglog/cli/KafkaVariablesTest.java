@@ -7,14 +7,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.HostPort;
-import proglog.cli.KafkaVariables.Listener;
+import proglog.agent.Setting;
+import proglog.cli.DevSettings.Listener;
 
 final class KafkaVariablesTest {
 
@@ -27,31 +32,42 @@ final class KafkaVariablesTest {
         var variables =
                 new KafkaVariables(
                         Map.of(
-                                "KAFKA_NODE_ID", "1",
-                                "KAFKA_NUM_PARTITIONS", "3",
-                                "KAFKA_LISTENERS", "RAFT://:9093, host://0.0.0.0:9092,IN://:19092",
-                                "KAFKA_CONTROLLER_LISTENER_NAMES", "RAFT",
-                                "KAFKA_ADVERTISED_LISTENERS", "IN://k:19092,HOST://localhost:1"));
+                                "KAFKA_NODE_ID",
+                                "1",
+                                "KAFKA_HEAP_OPTS",
+                                "-Xmx1g",
+                                "KAFKA_PROCESS_ROLES",
+                                "controller, broker",
+                                "KAFKA_NUM_PARTITIONS",
+                                "3",
+                                "KAFKA_LISTENERS",
+                                "RAFT://:9093, host://0.0.0.0:9092,IN://:19092",
+                                "KAFKA_CONTROLLER_LISTENER_NAMES",
+                                "RAFT",
+                                "KAFKA_ADVERTISED_LISTENERS",
+                                "IN://k:19092,HOST://localhost:1"));
 
-        assertThat(variables.listeners())
+        assertThat(variables.settings().listeners())
                 .containsExactly(
                         listener("HOST", 9092, "localhost:1"), listener("IN", 19092, "k:19092"));
-        assertThat(variables.autoCreatedPartitions()).isEqualTo(3);
-        assertThat(variables.ignored()).containsExactly("KAFKA_NODE_ID");
+        assertThat(variables.settings().flags()).containsEntry(Setting.KAFKA_AUTO_CREATE, "3");
+        assertThat(variables.settings().notices(true, Optional.empty()))
+                .containsExactly("these have no effect: KAFKA_HEAP_OPTS, KAFKA_NODE_ID");
     }
 
     @Test
     void listensOnTheAdvertisedPortsIfNoOthersAreNamed() {
         var variables = new KafkaVariables(Map.of("KAFKA_ADVERTISED_LISTENERS", "A://k:29092"));
 
-        assertThat(variables.listeners()).containsExactly(listener("A", 29092, "k:29092"));
+        assertThat(variables.settings().listeners())
+                .containsExactly(listener("A", 29092, "k:29092"));
     }
 
     @Test
     void turnsCreationOnFirstUseOff() {
         var variables = new KafkaVariables(Map.of("KAFKA_AUTO_CREATE_TOPICS_ENABLE", "false"));
 
-        assertThat(variables.autoCreatedPartitions()).isZero();
+        assertThat(variables.settings().flags()).containsEntry(Setting.KAFKA_AUTO_CREATE, "0");
     }
 
     @ParameterizedTest
@@ -69,7 +85,7 @@ final class KafkaVariablesTest {
                                 "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", protocols));
 
         assertThatIllegalArgumentException()
-                .isThrownBy(variables::listeners)
+                .isThrownBy(variables.settings()::listeners)
                 .withMessageContaining(reason);
     }
 
@@ -83,7 +99,7 @@ final class KafkaVariablesTest {
 
         var variables = new KafkaVariables(Map.of("CLUSTER_ID", " x ")).withScript(script);
 
-        assertThat(variables.listeners())
+        assertThat(variables.settings().listeners())
                 .containsExactly(listener("A", 1, "k:1"), new Listener("B", 2, Optional.empty()));
         assertThat(variables.clusterId()).contains("x");
     }
@@ -92,9 +108,94 @@ final class KafkaVariablesTest {
     void readsTheRetentionOfOffsets() {
         String name = "KAFKA_OFFSETS_RETENTION_MINUTES";
 
-        assertThat(new KafkaVariables(Map.of(name, "44640")).offsetsRetention()).contains("44640m");
-        assertThatThrownBy(new KafkaVariables(Map.of(name, "0"))::offsetsRetention)
+        assertThat(new KafkaVariables(Map.of(name, "44640")).settings().flags())
+                .containsEntry(Setting.OFFSETS_RETENTION, "44640m");
+        assertThatThrownBy(new KafkaVariables(Map.of(name, "0")).settings()::flags)
                 .hasMessage(name + " is '0', but must be 1 to 2147483647");
+    }
+
+    @Test
+    void decodesNamesAsKafkasImageDoes() {
+        assertThat(KafkaVariables.decode("KAFKA_A_B__C___D")).isEqualTo("a.b_c-d");
+        assertThat(KafkaVariables.decode("KAFKA_CFG_NUM_PARTITIONS")).isEqualTo("num.partitions");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS=0@a:1,1@b:1 | proglog up",
+                "KAFKA_PROCESS_ROLES=broker | proglog up",
+                "KAFKA_DEFAULT_REPLICATION_FACTOR=3 | set it to 1",
+                "KAFKA_ZOOKEEPER_CONNECT=z:2181 KAFKA_BROKER_ID=2 | several brokers",
+                "KAFKA_AUTHORIZER_CLASS_NAME=StandardAuthorizer | proglog serve",
+                "KAFKA_CFG_LISTENERS=A://:1 KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP=A:SASL_SSL |"
+                        + " SASL_SSL",
+                "KAFKA_LISTENERS=A://:1 KAFKA_ADVERTISED_LISTENERS=SSL://k:2 | asks for SSL",
+                "KAFKA_LISTENERS=A://:1 KAFKA_CFG_LISTENERS=SSL://:1 | different values",
+                "KAFKA_REMOTE_LOG_STORAGE_SYSTEM_ENABLE=true | lacks this feature",
+                "KAFKA_AUTO_CREATE_TOPICS_ENABLE=no | true or false"
+            })
+    void rejectsWhatAProgramWouldNotice(String assignments, String advice) {
+        var variables =
+                new KafkaVariables(
+                        Stream.of(assignments.split(" "))
+                                .map(one -> one.split("=", 2))
+                                .collect(Collectors.toMap(one -> one[0], one -> one[1])));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> {
+                    var _ = variables.settings().flags();
+                    var _ = variables.settings().listeners();
+                })
+                .withMessageContaining(advice);
+    }
+
+    // Only a setting that something reads can reject a value.
+    @Test
+    void readsEachAppliedSetting() {
+        List<String> free =
+                List.of(
+                        "advertised.host.name",
+                        "broker.rack",
+                        "controller.listener.names",
+                        "log.dir",
+                        "log.dirs");
+        Treatment.ROWS.forEach((name, treatment) -> {
+            if (treatment instanceof Treatment.Applied && !free.contains(name)) {
+                Map<String, String> values = new HashMap<>(Map.of(name, "?"));
+                if (name.endsWith("protocol.map")) {
+                    values.put("listeners", "A://:1");
+                }
+                var settings = new DevSettings(values, Map.of());
+                assertThatIllegalArgumentException()
+                        .isThrownBy(() -> {
+                            var _ = settings.flags();
+                            var _ = settings.listeners();
+                        })
+                        .withMessageMatching(name + " (is|has) '\\?'.*");
+            }
+        });
+    }
+
+    @Test
+    void takesTheHostOfABrokerBeforeKafka3() {
+        var variables = new KafkaVariables(Map.of("KAFKA_ADVERTISED_HOST_NAME", "k"));
+
+        assertThat(variables.settings().listeners())
+                .containsExactly(listener("PLAINTEXT", 9092, "k:9092"));
+    }
+
+    @Test
+    void warnsOfABatchSizeThatItLowers() {
+        var settings = new KafkaVariables(Map.of("KAFKA_MESSAGE_MAX_BYTES", "50000000")).settings();
+
+        assertThat(settings.flags().get(Setting.KAFKA_SETTINGS))
+                .contains("message.max.bytes=16777216");
+        assertThat(settings.notices(true, Optional.empty()))
+                .singleElement()
+                .asString()
+                .contains("16 MiB");
     }
 
     @Test
@@ -102,7 +203,7 @@ final class KafkaVariablesTest {
         var variables =
                 new KafkaVariables(Map.of("KAFKA_NUM_PARTITIONS", " ", "KAFKA_LISTENERS", ""));
 
-        assertThat(variables.autoCreatedPartitions()).isOne();
-        assertThat(variables.listeners()).isEmpty();
+        assertThat(variables.settings().flags()).containsEntry(Setting.KAFKA_AUTO_CREATE, "1");
+        assertThat(variables.settings().listeners()).isEmpty();
     }
 }

@@ -10,7 +10,7 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
 import proglog.HostPort;
-import proglog.cli.KafkaVariables.Listener;
+import proglog.cli.DevSettings.Listener;
 import proglog.kafka.DevListener;
 
 /// Where `proglog dev` listens, and what it tells Kafka's clients. Immutable.

@@ -32,7 +32,7 @@ import proglog.HostPort;
 import proglog.agent.Configuration;
 import proglog.agent.DevNode;
 import proglog.agent.Setting;
-import proglog.cli.KafkaVariables.Listener;
+import proglog.cli.DevSettings.Listener;
 import proglog.grpc.Parts;
 import proglog.kafka.DevListener;
 import proglog.security.CertsCommand;
@@ -49,16 +49,16 @@ import proglog.security.TlsFiles;
                     + " localhost:9092, topics on first use, and the console. It needs no file and"
                     + " no certificate, and every client may do everything.",
             "",
-            "Like the image apache/kafka, it heeds KAFKA_LISTENERS, KAFKA_ADVERTISED_LISTENERS,"
-                    + " KAFKA_NUM_PARTITIONS, KAFKA_AUTO_CREATE_TOPICS_ENABLE and"
-                    + " KAFKA_OFFSETS_RETENTION_MINUTES.",
+            "Like the image apache/kafka, it takes a broker's settings from variables such as"
+                    + " KAFKA_LISTENERS and KAFKA_NUM_PARTITIONS. It rejects a setting with which"
+                    + " Kafka would behave differently.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "1:cannot start: port or directory in use, directory of another program; or stopped"
                     + " after a disk error",
-            "2:wrong usage"
+            "2:wrong usage, or a rejected setting"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -72,7 +72,6 @@ final class DevCommand implements Callable<Integer> {
     static final String NODE = "dev-1";
 
     private static final String CLUSTER_ID = "dev";
-    private static final int KAFKA_PORT = 9092;
     private static final int ADMIN_OFFSET = 3;
     private static final Pattern STARTER =
             Pattern.compile("sh -c .* (/\\S*testcontainers_start\\.sh)");
@@ -101,7 +100,9 @@ final class DevCommand implements Callable<Integer> {
     @Option(
             names = {"--data-dir", "--data"},
             paramLabel = "<dir>",
-            description = "Keep the data in this directory. Default: delete the data at the end.")
+            description =
+                    "Keep the data in this directory. Default: delete the data at the end; in the"
+                            + " image, keep it on a volume.")
     private Optional<Path> data = Optional.empty();
 
     @Option(
@@ -132,9 +133,15 @@ final class DevCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     private final CommandContext context;
+    private final Volumes volumes;
 
     DevCommand(CommandContext context) {
+        this(context, new Volumes(Path.of("/")));
+    }
+
+    DevCommand(CommandContext context, Volumes volumes) {
         this.context = context;
+        this.volumes = volumes;
     }
 
     /// `arguments`, or those of this command if they are the shell command that Testcontainers'
@@ -183,7 +190,9 @@ final class DevCommand implements Callable<Integer> {
         DevAddresses addresses =
                 DevAddresses.of(bind.orElse(isContainer ? "0.0.0.0" : "localhost"), isContainer);
         KafkaVariables given = new KafkaVariables(context.environment());
-        KafkaVariables kafka = script.isPresent() ? given.withScript(script.get()) : given;
+        DevSettings kafka =
+                (script.isPresent() ? given.withScript(script.get()) : given).settings();
+        Map<Setting, String> flags = kafka.flags();
         List<Listener> listeners = listeners(kafka);
         List<DevListener> sockets = new ArrayList<>();
         for (Listener listener : listeners) {
@@ -192,12 +201,17 @@ final class DevCommand implements Callable<Integer> {
         for (DevListener socket : sockets) {
             DevAddresses.requireFree(socket.bind(), "--port");
         }
+        if (isContainer && data.isEmpty()) {
+            data = volumes.dataDirectory(kafka.logDirectory());
+        }
+        String clusterId = given.clusterId().orElse(CLUSTER_ID);
         int usual = context.defaultPort();
         int rpc = rpcPort.orElse(port.equals(Optional.of(0)) ? 0 : usual);
         for (boolean mayMove = rpcPort.isEmpty(); ; mayMove = false) {
             rpc = portOrFree("--rpc-port", rpc, ADMIN_OFFSET);
             try {
-                CompletableFuture<String> failure = start(addresses, rpc, sockets, kafka, parts);
+                CompletableFuture<String> failure =
+                        start(addresses, rpc, sockets, flags, clusterId, parts);
                 describe(addresses, listeners, rpc, rpc == usual, kafka);
                 return failure;
             } catch (IOException failure) {
@@ -210,9 +224,9 @@ final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private List<Listener> listeners(KafkaVariables kafka) {
+    private List<Listener> listeners(DevSettings kafka) {
         List<Listener> named = kafka.listeners(); // which rejects a listener that is to be secure
-        int own = portOrFree("--port", port.orElse(KAFKA_PORT), 0);
+        int own = portOrFree("--port", port.orElse(DevSettings.KAFKA_PORT), 0);
         return named.isEmpty() || port.isPresent() || advertised.isPresent()
                 ? List.of(new Listener(own, advertised.map(HostPort::parse)))
                 : named;
@@ -232,7 +246,8 @@ final class DevCommand implements Callable<Integer> {
             DevAddresses addresses,
             int rpc,
             List<DevListener> sockets,
-            KafkaVariables kafka,
+            Map<Setting, String> ofKafka,
+            String clusterId,
             Parts parts)
             throws IOException {
         for (int own : List.of(rpc, rpc + ADMIN_OFFSET)) {
@@ -250,7 +265,7 @@ final class DevCommand implements Callable<Integer> {
                 parts.add(
                         CompletableFuture.supplyAsync(() -> certify(certificates)),
                         making -> making.handle((_, _) -> true).join());
-        Map<Setting, String> flags = new EnumMap<>(Setting.class);
+        Map<Setting, String> flags = new EnumMap<>(ofKafka);
         flags.put(Setting.NODE_NAME, NODE);
         flags.put(Setting.CLUSTER_ID, CLUSTER_ID);
         flags.put(Setting.BOOTSTRAP, "true");
@@ -262,19 +277,10 @@ final class DevCommand implements Callable<Integer> {
         flags.put(Setting.RPC_PORT, String.valueOf(rpc));
         flags.put(Setting.ADMIN_PORT, String.valueOf(rpc + ADMIN_OFFSET));
         flags.put(Setting.RAFT_PORT, String.valueOf(FreePorts.row(1).getFirst()));
-        flags.put(Setting.KAFKA_AUTO_CREATE, String.valueOf(kafka.autoCreatedPartitions()));
-        flags.put(
-                Setting.KAFKA_SETTINGS,
-                "group.initial.rebalance.delay.ms=0,group.consumer.heartbeat.interval.ms=100");
-        kafka.offsetsRetention().ifPresent(time -> flags.put(Setting.OFFSETS_RETENTION, time));
         Map<String, String> variables = new HashMap<>(context.environment());
         variables.keySet().retainAll(VARIABLES);
         return DevNode.start(
-                Configuration.withoutFile(flags, variables),
-                peer,
-                sockets,
-                kafka.clusterId().orElse(CLUSTER_ID),
-                parts);
+                Configuration.withoutFile(flags, variables), peer, sockets, clusterId, parts);
     }
 
     // The Raft port always has TLS. Only this node calls it, so the keys stay only in memory.
@@ -301,7 +307,7 @@ final class DevCommand implements Callable<Integer> {
             List<Listener> listeners,
             int rpc,
             boolean isUsual,
-            KafkaVariables kafka)
+            DevSettings kafka)
             throws IOException {
         PrintWriter err = spec.commandLine().getErr();
         if (!addresses.bind().isLoopbackAddress()) {
@@ -310,9 +316,8 @@ final class DevCommand implements Callable<Integer> {
                             + " that reaches it may do everything%n",
                     addresses.bind().getHostAddress());
         }
-        if (addresses.isContainer() && !kafka.ignored().isEmpty()) {
-            err.println("proglog: these have no effect: " + String.join(", ", kafka.ignored()));
-        }
+        kafka.notices(addresses.isContainer(), data)
+                .forEach(line -> err.println("proglog: " + line));
         List<String> misleading =
                 Stream.of("PROGLOG_ADDR", "PROGLOG_CERTS")
                         .filter(name -> context.variable(name).isPresent())

@@ -1,0 +1,233 @@
+package proglog.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+import proglog.grpc.Parts;
+import proglog.grpc.Terminal;
+
+/// `dev` as the image runs it, with a directory in the place of the container's file system.
+@Tag("seconds")
+final class DevContainerTest {
+
+    private static final Pattern PORT = Pattern.compile(":\\d+");
+
+    private final Parts parts = new Parts();
+    private final StringWriter printed = new StringWriter();
+    private final Map<String, String> environment = new HashMap<>();
+    @TempDir private Path root;
+    private TestCli cli;
+    private String address;
+
+    @BeforeEach
+    void makeTheContainer() throws IOException {
+        cli = TestCli.in(root.resolve("cluster"));
+        address = "127.0.0.1:" + (cli.port() + 5);
+        Files.createDirectories(root.resolve("var/lib/proglog"));
+        environment.put("PROGLOG_CONTAINER", "true");
+        environment.put("PROGLOG_PORT", String.valueOf(cli.port()));
+        environment.put("PROGLOG_CLUSTER_DIR", cli.directory().path().toString());
+        environment.put("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://" + address);
+    }
+
+    @AfterEach
+    void stop() {
+        parts.close();
+    }
+
+    private void start(String... options) throws IOException {
+        DevCommand dev =
+                new DevCommand(
+                        new CommandContext(environment, Terminal.system()), new Volumes(root));
+        List<String> all = new ArrayList<>(List.of(options));
+        all.add("--bind-addr=127.0.0.1");
+        PrintWriter out = new PrintWriter(printed);
+        new CommandLine(dev).setOut(out).setErr(out).parseArgs(all.toArray(String[]::new));
+        var _ = dev.start(parts);
+    }
+
+    private Admin admin() {
+        return parts.add(Admin.create(Map.of("bootstrap.servers", address)), Admin::close);
+    }
+
+    private void produce(String value) throws Exception {
+        try (var producer =
+                new KafkaProducer<>(
+                        Map.of("bootstrap.servers", address),
+                        new StringSerializer(),
+                        new StringSerializer())) {
+            producer.send(new ProducerRecord<>("orders", value)).get();
+        }
+    }
+
+    private static Config config(Admin admin, ConfigResource resource) throws Exception {
+        return Objects.requireNonNull(
+                admin.describeConfigs(List.of(resource)).all().get().get(resource));
+    }
+
+    private static List<String> shown(Config config, String... names) {
+        return Stream.of(names)
+                .map(config::get)
+                .map(one -> one.value() + " " + one.source())
+                .toList();
+    }
+
+    @Test
+    void keepsItsDataOnTheVolumeOfTheLogDirectory() throws Exception {
+        VolumesTest.mount(root, "/volume");
+        environment.put("KAFKA_LOG_DIRS", "/volume/logs");
+        start();
+        produce("pencils");
+        parts.close();
+        DevDirectory.delete(root.resolve("var")); // as by the removal of the container
+
+        start();
+
+        assertThat(cli.run("consume", "--topic", "orders").records()).isEqualTo("pencils\n");
+    }
+
+    @Test
+    void keepsItsDataUnderTheStartCommandOfTestcontainers() throws Exception {
+        environment.remove("KAFKA_ADVERTISED_LISTENERS");
+        String script = "export KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://%s\n".formatted(address);
+        String option = "--starter-script=" + Files.writeString(root.resolve("start.sh"), script);
+        start(option);
+        produce("pencils");
+        parts.close();
+
+        start(option);
+
+        assertThat(cli.run("consume", "--topic", "orders").records()).isEqualTo("pencils\n");
+    }
+
+    @Test
+    void deletesItsDataOutsideAContainer() throws IOException {
+        environment.remove("PROGLOG_CONTAINER");
+        environment.put("KAFKA_LOG_DIRS", root.resolve("logs").toString());
+        environment.put("KAFKA_HOME", "/opt/kafka");
+
+        start();
+
+        assertThat(printed.toString().lines())
+                .contains(
+                        "proglog: these have no effect: KAFKA_LOG_DIRS",
+                        "data      is deleted at the end");
+    }
+
+    @Test
+    void rejectsAQuorumOfThreeBeforeItMakesItsDirectory() {
+        environment.put("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@a:9093,2@b:9093,3@c:9093");
+
+        assertThatThrownBy(this::start)
+                .hasMessageContainingAll("KAFKA_CONTROLLER_QUORUM_VOTERS", "proglog up");
+        assertThat(root.resolve("var/lib/proglog")).isEmptyDirectory();
+    }
+
+    @Test
+    void givesNewTopicsItsDefaultsWithoutCreationOnFirstUse() throws Exception {
+        environment.put("KAFKA_NUM_PARTITIONS", "3");
+        environment.put("KAFKA_AUTO_CREATE_TOPICS_ENABLE", "false");
+        environment.put("KAFKA_MESSAGE_MAX_BYTES", "200");
+        environment.put("KAFKA_CFG_LOG_RETENTION_HOURS", "2");
+        start();
+        Admin admin = admin();
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
+        var declared = new NewTopic("orders", Optional.empty(), Optional.empty());
+
+        assertThat(admin.createTopics(List.of(declared)).numPartitions("orders").get())
+                .isEqualTo(3);
+
+        assertThatThrownBy(() -> produce("x".repeat(200)))
+                .hasCauseInstanceOf(RecordTooLargeException.class);
+        assertThat(shown(config(admin, topic), "max.message.bytes", "retention.ms"))
+                .containsExactly("200 STATIC_BROKER_CONFIG", "7200000 STATIC_BROKER_CONFIG");
+        var raise =
+                new AlterConfigOp(
+                        new ConfigEntry("max.message.bytes", "900"), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(topic, List.of(raise))).all().get();
+        produce("x".repeat(200));
+        assertThat(
+                        shown(
+                                config(admin, new ConfigResource(ConfigResource.Type.BROKER, "1")),
+                                "num.partitions",
+                                "auto.create.topics.enable",
+                                "message.max.bytes",
+                                "log.retention.hours",
+                                "group.initial.rebalance.delay.ms"))
+                .map(text -> text.replace(" STATIC_BROKER_CONFIG", ""))
+                .containsExactly("3", "false", "200", "2", "0");
+    }
+
+    static List<Named<List<String>>> composeFiles() throws IOException {
+        try (InputStream in = DevContainerTest.class.getResourceAsStream("compose-variables.txt")) {
+            return Stream.of(new String(in.readAllBytes(), UTF_8).split("\n\n"))
+                    .skip(1)
+                    .map(block -> block.lines().toList())
+                    .map(lines -> Named.of(lines.getFirst(), lines.subList(1, lines.size())))
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("composeFiles")
+    @Tag("long")
+    void startsWithTheVariablesOfAPublishedComposeFile(List<String> lines) throws IOException {
+        Iterator<Integer> free = FreePorts.row(4).iterator();
+        Map<String, String> ports = new HashMap<>();
+        Path volume = root.resolve("var/lib/proglog");
+        for (String line : lines) {
+            String[] sides = line.split("=", 2);
+            if (sides[0].equals("volume")) {
+                volume = VolumesTest.mount(root, sides[1]);
+            } else if (sides[0].endsWith("_LISTENERS")) {
+                environment.put(
+                        sides[0],
+                        PORT.matcher(sides[1])
+                                .replaceAll(port ->
+                                        ports.computeIfAbsent(
+                                                port.group(), _ -> ":" + free.next())));
+            } else {
+                environment.put(sides[0], sides[1]);
+            }
+        }
+
+        start();
+
+        assertThat(printed.toString()).contains("data      " + volume, "the node is ready");
+    }
+}
