@@ -93,6 +93,7 @@ public final class Agent implements AutoCloseable {
             AgentConfig config, List<SettingView> settings, NamedLogs logs, Parts parts)
             throws IOException {
         new DataDirectory(config.data()).prepare();
+        Codecs.loadFor(config);
         StartFailure.requireFree(config.rpcBind());
         Security files =
                 parts.add(

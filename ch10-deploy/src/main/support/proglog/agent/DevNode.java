@@ -85,6 +85,7 @@ public final class DevNode {
             Parts parts)
             throws IOException {
         AgentConfig config = AgentConfig.of(settings);
+        Codecs codecs = parts.add(Codecs.start(config.data()), Codecs::close);
         Telemetry telemetry = parts.add(Telemetry.start(config.telemetry()), Telemetry::close);
         DevNode node = new DevNode(config, telemetry, parts);
         AdminServer admin = parts.add(node.startAdmin(peer), AdminServer::close);
@@ -92,6 +93,7 @@ public final class DevNode {
         Broker broker = node.serve(peer.join(), EVERYONE, server);
         List<SettingView> chosen =
                 settings.shown().stream().filter(one -> !one.origin().equals("default")).toList();
+        codecs.await();
         broker.serveHttp(admin, AdminPort.console(config, chosen, admin, telemetry));
         int autoCreate = SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE));
         broker.serveKafkaForDev(listeners, autoCreate, kafkaClusterId);
