@@ -145,6 +145,9 @@ serviceMonitor:
 # A pod that a scale-down removes gives up its replicas. It may read the size of its StatefulSet for that, by a Role.
 leaveOnScaleDown: true
 
+# The pods name no user, group or fsGroup, because the platform assigns them, as OpenShift does. Otherwise all are 10001.
+platformAssignsUser: false
+
 serviceAccount:
   annotations: {}
 

@@ -42,9 +42,11 @@ spec:
       {{- end }}
       securityContext:
         runAsNonRoot: true
+        {{- if ne (toString .Values.platformAssignsUser) "true" }}
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
+        {{- end }}
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault

@@ -104,6 +104,22 @@ final class ChartValuesTest {
                         "PROGLOG_SERVICE_ACCOUNT_DIR", "serviceAccountToken", "RoleBinding");
     }
 
+    // `helm upgrade --reuse-values` of an earlier release does not have the value.
+    @ParameterizedTest
+    @CsvSource({"platformAssignsUser: false, 10001", "{}, 10001", "platformAssignsUser: true, ''"})
+    void thePlatformMayAssignTheUser(String value, String id) {
+        Chart chart = Chart.in(scratch);
+        Path values = chart.directory().resolve("values.yaml");
+        Yaml.write(values, Yaml.read(values).without("platformAssignsUser"));
+        List<ObjectNode> objects = chart.with(value).render();
+
+        JsonNode set = new ChartReferences(objects, Map.of()).all("StatefulSet").getFirst();
+        JsonNode context = set.at("/spec/template/spec/securityContext");
+        assertThat(List.of("runAsUser", "runAsGroup", "fsGroup"))
+                .allSatisfy(field -> assertThat(context.path(field)).hasToString(id));
+        assertThat(context.path("runAsNonRoot").asBoolean()).isTrue();
+    }
+
     @Test
     void numbersMayBeGivenAsKubernetesTakesThem() {
         List<ObjectNode> objects = ChartValues.NUMBERS.in(scratch).render();
