@@ -47,6 +47,7 @@ public final class ServeCommand extends SettingsCommand {
     /// part in the cluster, so that the process ends and a supervisor can restart it.
     @Override
     void run(Configuration settings) throws IOException, InterruptedException {
+        KafkaImage.rejectForServe(settings, System.getenv());
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install(); // gRPC logs with java.util.logging
         BackgroundFailures.reportUncaught();
