@@ -1,8 +1,8 @@
 # The container image of a node. `./proglog image` builds it from a context with three archives:
-#   third.tar   libraries, which rarely change
-#   own.tar     our jars, the JVM flags with the class path (jvm.options), the default access list (acl/) and the default
-#               settings (proglog.yaml)
-#   data.tar    the data directory
+#   third.tar   libraries, which rarely change, with their native libraries (see image-libraries)
+#   own.tar     our jars, the JVM flags with the class path (jvm.options, and dev.options for `dev`), the default access
+#               list (acl/) and the default settings (proglog.yaml)
+#   data.tar    the data directories
 # They are archives because the builder would date new directories today. No step needs a shell, so the base image need
 # not have one.
 ARG BASE=eclipse-temurin:25-jre
@@ -13,12 +13,13 @@ ADD own.tar /
 ADD data.tar /
 
 FROM jars AS training
-# The training run starts a node, writes, reads and stops it, with the flags of later runs. It creates Java's ahead-of-time
-# cache of parsed and linked classes. Profiles and machine code are left out: they add 6 MB and do not speed up the start.
+# The training run starts a node as `serve` and as `dev`, writes, reads and stops it. It creates Java's ahead-of-time
+# cache of parsed classes. Profiles and machine code are left out: they add 6 MB and do not speed up the start.
+# Classes are linked when they are used: linked ones add 8 MB, and every JVM would load them all, also the first of `dev`.
 WORKDIR /opt/proglog
-RUN ["java", "@/opt/proglog/jvm.options", "proglog.cli.Main", "certs", "--dir", "/tmp/certs"]
-RUN ["java", "-XX:AOTMode=record", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining", "-XX:AOTConfiguration=/tmp/proglog.aotconf", "@/opt/proglog/jvm.options", "proglog.cli.Rehearsal", "node", "/tmp/certs"]
-RUN ["java", "-XX:AOTMode=create", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching", "-XX:AOTConfiguration=/tmp/proglog.aotconf", "-XX:AOTCache=/opt/proglog/proglog.aot", "@/opt/proglog/jvm.options"]
+ENV PROGLOG_CONTAINER=true
+RUN ["java", "-XX:AOTMode=record", "-XX:-AOTClassLinking", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining", "-XX:AOTConfiguration=/tmp/proglog.aotconf", "@/opt/proglog/jvm.options", "proglog.cli.Rehearsal", "node"]
+RUN ["java", "-XX:AOTMode=create", "-XX:-AOTClassLinking", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching", "-XX:AOTConfiguration=/tmp/proglog.aotconf", "-XX:AOTCache=/opt/proglog/proglog.aot", "@/opt/proglog/jvm.options"]
 
 FROM jars
 ARG BASE
@@ -48,5 +49,6 @@ STOPSIGNAL SIGTERM
 # Asks the node in this container over HTTP on loopback, with a small JVM that starts in 40 ms.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=60s --retries=3 \
     CMD ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx16m", "-XX:-UsePerfData", "-cp", "/opt/proglog/lib/ch10-deploy.jar", "proglog.agent.HealthProbe"]
-ENTRYPOINT ["java", "-XX:AOTCache=/opt/proglog/proglog.aot", "@/opt/proglog/jvm.options", "proglog.cli.Main"]
+# For `dev`, this JVM replaces itself with one that has dev.options.
+ENTRYPOINT ["java", "-XX:AOTCache=/opt/proglog/proglog.aot", "-Dproglog.dev.options=/opt/proglog/dev.options", "@/opt/proglog/jvm.options", "proglog.cli.Main"]
 CMD ["serve"]

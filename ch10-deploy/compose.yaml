@@ -11,7 +11,7 @@ x-node: &node
   restart: unless-stopped
   read_only: true
   tmpfs:
-    - /tmp:size=64m,exec # the libraries that unpack Kafka's batches are loaded from there
+    - /tmp:size=64m
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   stop_grace_period: 15s

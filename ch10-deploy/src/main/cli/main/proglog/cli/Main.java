@@ -56,8 +56,12 @@ public final class Main {
     /// Runs one command and exits with its exit code.
     public static void main(String... given) {
         String[] arguments = DevCommand.insteadOfStarter(given);
-        boolean isNode = arguments.length > 0 && arguments[0].matches("serve|dev");
-        if (isNode && arguments[0].equals("dev") && System.getenv("PROGLOG_LOG_LEVEL") == null) {
+        boolean isDev = arguments.length > 0 && arguments[0].equals("dev");
+        if (isDev) {
+            DevJvm.enter(arguments);
+        }
+        boolean isNode = isDev || (arguments.length > 0 && arguments[0].equals("serve"));
+        if (isDev && System.getenv("PROGLOG_LOG_LEVEL") == null) {
             System.setProperty("PROGLOG_LOG_LEVEL", "WARN");
         }
         if (arguments.length > 0 && !isNode) {

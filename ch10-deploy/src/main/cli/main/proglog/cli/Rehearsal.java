@@ -48,16 +48,17 @@ public final class Rehearsal {
 
     private final Path folder;
     private final Map<String, String> environment;
+    private final boolean onlyNode;
 
-    private Rehearsal(Path folder, Map<String, String> environment) {
+    private Rehearsal(Path folder, Map<String, String> environment, boolean onlyNode) {
         this.folder = folder;
         this.environment = environment;
+        this.onlyNode = onlyNode;
     }
 
     /// Runs the training in a temporary directory on free ports; with the argument `node`, only
-    /// what a node needs. A second argument names a directory with certificates, which keeps the
-    /// classes that issue them out of the cache. The ACL comes from the settings, or from the
-    /// variable `PROGLOG_ACL`.
+    /// what `serve` and `dev` need. The ACL comes from the settings, or from the variable
+    /// `PROGLOG_ACL`.
     public static void main(String... arguments) throws IOException {
         Path folder = Files.createTempDirectory("rehearsal");
         String nowhere = folder.resolve("cluster").toString();
@@ -65,11 +66,13 @@ public final class Rehearsal {
         String port = String.valueOf(FreePorts.row(PORTS.size()).getFirst());
         Rehearsal rehearsal =
                 new Rehearsal(
-                        folder, Map.of(Configuration.CLUSTER_DIR, nowhere, "PROGLOG_PORT", port));
-        rehearsal.play(
-                onlyNode, arguments.length > 1 ? Path.of(arguments[1]) : rehearsal.certificates());
-        if (!onlyNode) { // its classes would add a tenth to the image
-            rehearsal.playDev();
+                        folder,
+                        Map.of(Configuration.CLUSTER_DIR, nowhere, "PROGLOG_PORT", port),
+                        onlyNode);
+        rehearsal.play(rehearsal.certificates());
+        rehearsal.playDev();
+        if (System.getenv("PROGLOG_CONTAINER") != null) {
+            DevJvm.execute(List.of(nowhere)); // which returns, because there is no such program
         }
         System.exit(0); // threads that still run need not end
     }
@@ -80,7 +83,7 @@ public final class Rehearsal {
         return certificates;
     }
 
-    private void play(boolean onlyNode, Path certificates) throws IOException {
+    private void play(Path certificates) throws IOException {
         try (Agent agent = Agent.start(config(certificates))) {
             Deadline.after(TIMEOUT)
                     .poll(POLL_PERIOD, () -> agent.log().consensus().leadership().isSelf());
@@ -106,7 +109,9 @@ public final class Rehearsal {
             client.setSoTimeout((int) TIMEOUT.toMillis());
             client.getOutputStream().write(HexFormat.of().parseHex(METADATA_REQUEST));
             var _ = client.getInputStream().read();
-            run("produce", "--topic", "a", folder.resolve("lines").toString());
+            if (!onlyNode) {
+                run("produce", "--topic", "a", folder.resolve("lines").toString());
+            }
         }
     }
 
@@ -139,8 +144,11 @@ public final class Rehearsal {
     private void run(String... words) {
         Terminal silent =
                 new Terminal(InputStream.nullInputStream(), OutputStream.nullOutputStream());
+        // Without words, the classes of all commands are loaded, and so get into the cache.
         CommandLine commands =
-                Main.commandLine(new CommandContext(environment, silent))
+                Main.commandLine(
+                                new CommandContext(environment, silent),
+                                onlyNode ? List.of(words) : List.of())
                         .setOut(new PrintWriter(PrintWriter.nullWriter()));
         if (commands.execute(words) > 1) { // `status` returns 1: there is no local cluster
             throw new IllegalStateException(

@@ -7,6 +7,7 @@ import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ContainerConfig;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +16,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -96,7 +100,7 @@ final class ImageTest {
     }
 
     // LicencesTest compares these jars with the list of libraries.
-    private static long bytesOfJars() throws IOException {
+    private static List<Path> jars() throws IOException {
         try (Stream<Path> jars =
                 Files.find(
                         Repository.CHAPTER.resolve("target"),
@@ -104,13 +108,44 @@ final class ImageTest {
                         (file, _) ->
                                 file.toString()
                                         .matches(".*/(lib/[^/]*|ch10-deploy-[^/]*[^a-z])\\.jar"))) {
-            return jars.mapToLong(jar -> jar.toFile().length()).sum();
+            return jars.toList();
+        }
+    }
+
+    // The image's own copies, because some are trimmed. They must be those of the build.
+    private static long bytesOfLibraries(String name, Path scratch) throws IOException {
+        String container = Program.run(List.of("docker", "create", "--network=none", name)).strip();
+        for (String directory : List.of("lib", "native")) {
+            String source = container + ":/opt/proglog/" + directory;
+            Program.run(List.of("docker", "cp", source, scratch.toString()));
+        }
+        Program.run(List.of("docker", "rm", "--volumes", container));
+        assertThat(scratch.resolve("lib").toFile().list()).hasSameSizeAs(jars());
+        try (Stream<Path> files = Files.walk(scratch)) {
+            return files.filter(Files::isRegularFile).mapToLong(one -> one.toFile().length()).sum();
+        }
+    }
+
+    @Test
+    void noClassNamesTheMessagesThatTheImageLeavesOut() throws IOException {
+        Pattern leftOut =
+                Pattern.compile(
+                        "com/google/(api|apps|cloud|geo|logging|longrunning|shopping|type)/");
+        for (Path jar : jars()) {
+            if (!jar.getFileName().toString().startsWith("proto-google-common-protos")) {
+                try (ZipInputStream in = new ZipInputStream(Files.newInputStream(jar))) {
+                    for (ZipEntry entry; (entry = in.getNextEntry()) != null; ) {
+                        String bytes = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+                        assertThat(leftOut.matcher(bytes).find()).as(entry.getName()).isFalse();
+                    }
+                }
+            }
         }
     }
 
     // Except for the last layer, Java's cache, which contains memory contents and times.
     @Test
-    void theSameJarsMakeTheSameLayers() throws IOException {
+    void theSameJarsMakeTheSameLayers(@TempDir Path scratch) throws IOException {
         List<String> first = layers(ProglogImage.name());
 
         String again = ProglogImage.again();
@@ -121,7 +156,9 @@ final class ImageTest {
 
         assertThat(second).hasSizeGreaterThan(3);
         assertThat(first).hasSize(second.size() + 1).startsWith(second.toArray(String[]::new));
-        assertThat(bytes - bytesOfJars()).as("bytes besides the jars").isLessThan(MAX_TEXT_BYTES);
+        assertThat(bytes - bytesOfLibraries(ProglogImage.name(), scratch))
+                .as("bytes besides the libraries")
+                .isLessThan(MAX_TEXT_BYTES);
     }
 
     private List<String> layers(String name) {
@@ -142,6 +179,26 @@ final class ImageTest {
         awaitEnd(dockerContainer);
 
         assertThat(dockerContainer.state().getExitCodeLong()).as(dockerContainer.said()).isZero();
+    }
+
+    @Test
+    void usesItsCacheWithTheFlagsOfDev() {
+        List<String> command = new ArrayList<>(List.of("docker", "run", "--rm", "--network=none"));
+        command.addAll(List.of("--entrypoint=java", ProglogImage.name(), "-XX:AOTMode=on"));
+        command.addAll(List.of("@/opt/proglog/dev.options", "proglog.cli.Main", "--version"));
+
+        assertThat(Program.run(command)).startsWith("proglog ");
+    }
+
+    @Test
+    void pointsToDevIfItHasOnlyKafkasVariables() {
+        DockerContainer dockerContainer =
+                run(List.of("serve"), Map.of("KAFKA_NODE_ID", "1"), List.of());
+
+        awaitEnd(dockerContainer);
+
+        assertThat(dockerContainer.state().getExitCodeLong()).isEqualTo(2);
+        assertThat(dockerContainer.said().strip()).contains("command: dev").hasLineCount(1);
     }
 
     @Test
