@@ -21,16 +21,32 @@ import proglog.cli.FreePorts;
 @Tag("slow")
 final class DevImageTest {
 
-    @Test
-    void servesTheHostAndOtherContainersUnderKafkaContainer() throws Exception {
+    private static KafkaContainer kafkaIn(Network network) {
         DockerImageName image =
                 DockerImageName.parse(ProglogImage.name())
                         .asCompatibleSubstituteFor("apache/kafka");
+        return new KafkaContainer(image).withNetwork(network).withListener("kafka:19092");
+    }
+
+    // A restart changes the mapped port, so the second client is in the network.
+    @Test
+    void keepsItsDataOverARestartUnderKafkaContainer() throws Exception {
         try (Network network = Network.newNetwork();
-                KafkaContainer kafka =
-                        new KafkaContainer(image)
-                                .withNetwork(network)
-                                .withListener("kafka:19092")) {
+                KafkaContainer kafka = kafkaIn(network)) {
+            kafka.start();
+            RoundTrip.produce(kafka.getBootstrapServers(), "pen", "none");
+
+            Program.run(List.of("docker", "restart", kafka.getContainerId()));
+
+            assertThat(RoundTrip.inContainer(network.getId(), "kafka:19092", "ink"))
+                    .contains("[pen, ink]");
+        }
+    }
+
+    @Test
+    void servesTheHostAndOtherContainersUnderKafkaContainer() throws Exception {
+        try (Network network = Network.newNetwork();
+                KafkaContainer kafka = kafkaIn(network)) {
             kafka.start();
 
             assertThat(RoundTrip.run(kafka.getBootstrapServers(), "pen")).containsExactly("pen");

@@ -92,14 +92,22 @@ final class RoundTrip {
         System.out.println(run(arguments[0], arguments[1]));
     }
 
-    /// Produces `value` to a topic, and returns what a new group reads there.
-    static List<String> run(String address, String value)
+    /// Produces `value` to the topic, compressed with `codec`.
+    static void produce(String address, String value, String codec)
             throws InterruptedException, ExecutionException {
-        Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", address));
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", address, "compression.type", codec);
         try (var producer =
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>("orders", value)).get();
         }
+    }
+
+    /// Produces `value` to a topic, and returns what a new group reads there.
+    static List<String> run(String address, String value)
+            throws InterruptedException, ExecutionException {
+        produce(address, value, "none");
+        Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", address));
         settings.putAll(Map.of("group.id", value, "auto.offset.reset", "earliest"));
         try (var consumer =
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
