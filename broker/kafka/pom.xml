@@ -94,6 +94,14 @@
       <artifactId>kafka-clients</artifactId>
     </dependency>
     <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -145,6 +153,7 @@
             <id>source-directories</id>
             <configuration>
               <sources>
+                <source>src/main/faults</source>
                 <source>src/main/admin</source>
                 <source>src/main/transactions</source>
                 <source>src/main/groups</source>

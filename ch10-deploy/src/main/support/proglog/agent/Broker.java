@@ -17,6 +17,7 @@ import proglog.consensus.ReplicatedLog;
 import proglog.console.Console;
 import proglog.grpc.LogService;
 import proglog.grpc.Parts;
+import proglog.http.Handler;
 import proglog.kafka.DevListener;
 import proglog.kafka.KafkaConfig;
 import proglog.kafka.KafkaPort;
@@ -135,12 +136,17 @@ final class Broker {
         }
     }
 
-    /// Opens Kafka's port for everyone.
-    void serveKafkaForDev(List<DevListener> listeners, int autoCreate, String clusterId)
+    /// Opens Kafka's port for everyone, and serves its fault rules on the admin port.
+    void serveKafkaForDev(
+            List<DevListener> listeners, int autoCreate, String clusterId, AdminServer admin)
             throws IOException {
         KafkaPort port =
                 KafkaPort.startForDev(
                         listeners, autoCreate, logs.topics(), telemetry.meter(), clusterId);
         logs.watchLimits(parts.add(port, KafkaPort::close)::usage);
+        Handler faults = port.faults();
+        for (String path : List.of("/faults", "/faults/")) {
+            admin.route(path, Map.of("GET", faults, "POST", faults, "DELETE", faults));
+        }
     }
 }

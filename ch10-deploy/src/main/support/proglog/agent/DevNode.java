@@ -96,7 +96,7 @@ public final class DevNode {
         codecs.await();
         broker.serveHttp(admin, AdminPort.console(config, chosen, admin, telemetry));
         int autoCreate = SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE));
-        broker.serveKafkaForDev(listeners, autoCreate, kafkaClusterId);
+        broker.serveKafkaForDev(listeners, autoCreate, kafkaClusterId, admin);
         var _ = Deadline.after(START).poll(POLL_PERIOD, () -> node.logs.starting().isEmpty());
         node.health.started();
         parts.add(HealthWatch.start(node.health, Duration.ofSeconds(1)), HealthWatch::close);

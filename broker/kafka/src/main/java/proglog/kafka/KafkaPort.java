@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import proglog.ConnectionSlots;
 import proglog.LogThrottle;
 import proglog.grpc.Parts;
+import proglog.http.Handler;
 import proglog.kafka.KafkaListener.Protocol;
 import proglog.named.Topics;
 import proglog.security.Authorizer;
@@ -45,6 +46,8 @@ public final class KafkaPort implements AutoCloseable {
     private final Listeners listeners;
     private final Coordinator coordinator;
     private final Apis apis;
+    private final Topics topics;
+    private final FaultRules faults = new FaultRules();
 
     /// @param security absent on `proglog dev`
     /// @param usersFile absent if nobody can log in
@@ -58,6 +61,7 @@ public final class KafkaPort implements AutoCloseable {
 
     private KafkaPort(Setup setup, Topics topics, Meter meter, Parts parts) throws IOException {
         this.parts = parts;
+        this.topics = topics;
         this.security = setup.security();
         this.handshakes = security.map(files -> new Handshakes(setup.tls(), files.tls()));
         this.admitsAnonymous = setup.tls().clientAuth() != KafkaTls.ClientAuth.REQUIRED;
@@ -205,7 +209,9 @@ public final class KafkaPort implements AutoCloseable {
                                 listener,
                                 local.getAddress(),
                                 client.peer().getAddress()));
-        return security.isPresent() ? handler : new DevRequests(handler);
+        return security.isPresent()
+                ? handler
+                : new FaultyRequests(new DevRequests(handler), faults, topics);
     }
 
     // Empty if a client of `protocol` cannot log in.
@@ -222,6 +228,11 @@ public final class KafkaPort implements AutoCloseable {
         return isOfKafkaPort && logins(protocol).isEmpty()
                 ? ServedVersions.WITHOUT_SASL
                 : ServedVersions.WITH_SASL;
+    }
+
+    /// Serves the fault rules, at `/faults` and below. Only a port of [#startForDev] obeys them.
+    public Handler faults() {
+        return new FaultRoute(faults);
     }
 
     /// Whether the users in effect match their file; false after an invalid change.

@@ -153,6 +153,7 @@ public final class Main {
         commands.put("rebalance", () -> new RebalanceCommand(context));
         commands.put("health", () -> new HealthCommand(new ServerOptions(context)));
         commands.put("dev", () -> new DevCommand(context));
+        commands.put("fault", () -> FaultCommand.commandLine(context));
         commands.put("up", () -> new UpCommand(context));
         commands.put("down", () -> new DownCommand(context));
         commands.put("kill", () -> new KillCommand(context));

@@ -23,6 +23,7 @@ import java.nio.channels.FileChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import proglog.Bytes;
 
@@ -119,18 +120,7 @@ record Layers(String root) {
                                 "consensus",
                                 "agent",
                                 "console")),
-                entry(
-                        "Jackson stays at the edges",
-                        staysIn(
-                                "tools.jackson..",
-                                "http",
-                                "storage",
-                                "grpc",
-                                "observability",
-                                "console",
-                                "cli",
-                                "examples",
-                                "bench")),
+                entry("Jackson stays at the edges", jacksonStaysAtTheEdges()),
                 entry(
                         "Atomix finds members, and is one engine of three",
                         staysIn("io.atomix..", "discovery", "consensus.atomix")),
@@ -253,6 +243,27 @@ record Layers(String root) {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(library);
+    }
+
+    // The package of Kafka's protocol has one route of HTTP.
+    private ArchRule jacksonStaysAtTheEdges() {
+        String[] edges =
+                Stream.of(
+                                "http",
+                                "storage",
+                                "grpc",
+                                "observability",
+                                "console",
+                                "cli",
+                                "examples",
+                                "bench")
+                        .map(this::below)
+                        .toArray(String[]::new);
+        return noClasses()
+                .that(not(resideInAnyPackage(edges)).and(not(simpleName("FaultRoute"))))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("tools.jackson..");
     }
 
     // docs/decisions/0003: a channel that an interrupt closes may lock, map and sync names, no

@@ -11,8 +11,8 @@ record Commands(Machine machine, Checkout checkout) {
 
     /// What a message about an unknown command lists.
     static final String KNOWN =
-            "up down status kill start logs dev produce consume offsets positions topic groups"
-                + " servers rebalance health log init serve config backup restore recover"
+            "up down status kill start logs dev fault produce consume offsets positions topic"
+                + " groups servers rebalance health log init serve config backup restore recover"
                 + " completion run example bench image dist simulate torture test certs user acl"
                 + " docs book install version jdk help";
 
@@ -50,6 +50,7 @@ record Commands(Machine machine, Checkout checkout) {
         List<String> third = words.subList(Math.min(2, words.size()), words.size());
         return switch (command) {
             case "dev",
+                    "fault",
                     "up",
                     "down",
                     "status",
