@@ -50,6 +50,7 @@
     <module>ch10-deploy</module>
     <module>ch09-loadbalance/client</module>
     <module>ch10-deploy/test-kit</module>
+    <module>ch10-deploy/kafka-test</module>
     <module>tools</module>
     <module>tools/bom</module>
     <module>examples/one-value</module>
@@ -334,6 +335,11 @@
       <dependency>
         <groupId>dev.proglog</groupId>
         <artifactId>proglog-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
+        <artifactId>proglog-kafka-test</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

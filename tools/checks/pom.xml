@@ -78,6 +78,11 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
+      <artifactId>proglog-kafka-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
       <artifactId>proglog-test</artifactId>
       <scope>test</scope>
       <exclusions>

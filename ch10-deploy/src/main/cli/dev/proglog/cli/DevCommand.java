@@ -1,6 +1,7 @@
 package proglog.cli;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -71,8 +72,9 @@ final class DevCommand implements Callable<Integer> {
     /// The name of the node, which makes it broker 1, as in Kafka's image.
     static final String NODE = "dev-1";
 
+    static final int ADMIN_OFFSET = 3;
+
     private static final String CLUSTER_ID = "dev";
-    private static final int ADMIN_OFFSET = 3;
     private static final Pattern STARTER =
             Pattern.compile("sh -c .* (/\\S*testcontainers_start\\.sh)");
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(9_500);
@@ -130,6 +132,10 @@ final class DevCommand implements Callable<Integer> {
     @Option(names = "--starter-script", hidden = true)
     private Optional<Path> script = Optional.empty();
 
+    // For TestBroker: the node ends with its standard input, and then deletes its --data-dir.
+    @Option(names = "--attached", hidden = true)
+    private boolean isAttached;
+
     @Spec private CommandSpec spec = CommandSpec.create();
 
     private final CommandContext context;
@@ -159,6 +165,21 @@ final class DevCommand implements Callable<Integer> {
         CompletableFuture<Optional<String>> end = new CompletableFuture<>(); // with a failure
         CountDownLatch closed = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(end, closed), "stop"));
+        if (isAttached) {
+            Thread.ofPlatform().name("input").daemon().start(() -> stopAfterInput(end));
+        }
+        try {
+            serveUntil(end);
+            if (isAttached && data.isPresent()) {
+                DevDirectory.delete(data.get());
+            }
+            return ExitCode.OK;
+        } finally {
+            closed.countDown();
+        }
+    }
+
+    private void serveUntil(CompletableFuture<Optional<String>> end) throws IOException {
         try (Parts parts = new Parts()) {
             var _ = start(parts).thenAccept(why -> end.complete(Optional.of(why)));
             BackgroundFailures.reportUncaught();
@@ -168,10 +189,16 @@ final class DevCommand implements Callable<Integer> {
             if (failure.isPresent()) {
                 throw new IOException("this node is out of service: " + failure.get());
             }
-            return ExitCode.OK;
-        } finally {
-            closed.countDown();
         }
+    }
+
+    private static void stopAfterInput(CompletableFuture<Optional<String>> end) {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException _) {
+            // A broken pipe is an end, too.
+        }
+        end.complete(Optional.empty());
     }
 
     private static void stop(CompletableFuture<Optional<String>> end, CountDownLatch closed) {
@@ -316,7 +343,7 @@ final class DevCommand implements Callable<Integer> {
                             + " that reaches it may do everything%n",
                     addresses.bind().getHostAddress());
         }
-        kafka.notices(addresses.isContainer(), data)
+        kafka.notices(addresses.isContainer() || isAttached, data)
                 .forEach(line -> err.println("proglog: " + line));
         List<String> misleading =
                 Stream.of("PROGLOG_ADDR", "PROGLOG_CERTS")

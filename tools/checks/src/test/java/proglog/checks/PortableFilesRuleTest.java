@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 final class PortableFilesRuleTest {
 
     // The launcher and the workbook run before the storage layer is built, and have `HeldFiles`.
-    private static final String NO_PRODUCT = "proglog\\.(test|checks|launcher|learn|bench)\\..*";
+    private static final String NO_PRODUCT =
+            "proglog\\.(test|kafkatest|checks|launcher|learn|bench)\\..*";
 
     @Test
     void oneClassRenamesFiles() {

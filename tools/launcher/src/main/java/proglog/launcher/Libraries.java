@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// `./proglog install`: copies what an application needs into a Maven repository. That is the
-/// client, the node for tests with the modules that it is made of, and the BOM. Immutable.
+/// client, the two kits for tests with the modules that the node is made of, and the BOM.
+/// Immutable.
 record Libraries(Checkout checkout) {
 
     /// What has to be built for that.
-    static final List<String> MODULES = List.of("ch10-deploy/test-kit", "tools/bom");
+    static final List<String> MODULES =
+            List.of("ch10-deploy/test-kit", "ch10-deploy/kafka-test", "tools/bom");
 
     /// For `ch10-deploy/dist`: takes a built checkout, and the repository's directory.
     public static void main(String[] args) {
@@ -30,7 +32,8 @@ record Libraries(Checkout checkout) {
         copyTo(repository);
         machine.out()
                 .printf(
-                        "dev.proglog:proglog-client and proglog-test, version %s, are in %s%n",
+                        "dev.proglog:proglog-client, proglog-test and proglog-kafka-test, version"
+                                + " %s, are in %s%n",
                         checkout.version(), repository);
     }
 

@@ -1,0 +1,32 @@
+package proglog.kafkatest;
+
+import java.util.OptionalInt;
+
+/// A fault rule of a [TestBroker]. It ends with the node's process. Thread-safe.
+public final class Fault {
+
+    private final NodeProcess node;
+    private final String path;
+    private OptionalInt finalHits = OptionalInt.empty(); // guarded by this
+
+    Fault(NodeProcess node, int id) {
+        this.node = node;
+        this.path = "/faults/" + id;
+    }
+
+    /// How many requests the rule has chosen. After [#remove], this is the final count.
+    public synchronized int hits() {
+        return finalHits.orElseGet(() -> hits("GET"));
+    }
+
+    /// Removes the rule, and ends its delays. Removing it again does nothing.
+    public synchronized void remove() {
+        if (finalHits.isEmpty()) {
+            finalHits = OptionalInt.of(hits("DELETE"));
+        }
+    }
+
+    private int hits(String method) {
+        return Json.number(node.call(method, path, ""), "hits");
+    }
+}

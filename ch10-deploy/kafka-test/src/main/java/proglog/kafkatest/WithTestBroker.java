@@ -1,0 +1,38 @@
+package proglog.kafkatest;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Gives a test class of JUnit 5 or 6 a [TestBroker], which its methods and its constructor may
+/// take as a parameter. Spring Boot and Quarkus find its address by themselves. The attributes are
+/// called as those of Spring's `@EmbeddedKafka`.
+///
+/// After each test, the broker runs and has no fault rules. Its topics and groups stay.
+@Documented
+@Inherited
+@Target({ElementType.TYPE, ElementType.ANNOTATION_TYPE})
+@Retention(RetentionPolicy.RUNTIME)
+@ExtendWith(BrokerExtension.class)
+public @interface WithTestBroker {
+
+    /// The topics that exist before the first test.
+    String[] topics() default {};
+
+    /// The number of partitions of each of those topics, unless it exists already.
+    int partitions() default 2;
+
+    /// Kafka's broker settings, each as `name=value`.
+    String[] brokerProperties() default {};
+
+    /// A further system property that gets the broker's address.
+    String bootstrapServersProperty() default "";
+
+    /// Whether the class has a broker of its own, which ends with it. Otherwise all classes with
+    /// the same [#brokerProperties] share one, which ends with the JVM.
+    boolean ownBroker() default false;
+}
