@@ -10,6 +10,9 @@ import proglog.loadbalance.Proglog;
 public final class ProglogNode implements AutoCloseable {
 
     private static final int JAVA = 25;
+    private static final String OTHERS =
+            "use ProglogContainer, or for Kafka's clients dev.proglog:proglog-kafka-test, which"
+                    + " needs only Java 17 and brings no library";
 
     private final ScratchFolder folder;
     private final EmbeddedNode node;
@@ -30,8 +33,7 @@ public final class ProglogNode implements AutoCloseable {
     public static ProglogNode start(Map<String, String> settings) {
         if (Runtime.version().feature() < JAVA) {
             throw new IllegalStateException(
-                    "a node needs Java %s: run the tests with it, or use ProglogContainer"
-                            .formatted(JAVA));
+                    "a node needs Java %s: run the tests with it, or %s".formatted(JAVA, OTHERS));
         }
         ScratchFolder folder = ScratchFolder.create();
         try {
@@ -42,6 +44,13 @@ public final class ProglogNode implements AutoCloseable {
         } catch (RuntimeException failure) {
             folder.close();
             throw failure;
+        } catch (LinkageError clash) {
+            folder.close();
+            throw new IllegalStateException(
+                    ("a node cannot run in this JVM, because the class path has another version of"
+                         + " one of its libraries, such as Netty 4.1 in place of 4.2 (%s): %s")
+                            .formatted(clash, OTHERS),
+                    clash);
         }
     }
 
