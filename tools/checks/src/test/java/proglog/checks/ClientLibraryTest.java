@@ -57,11 +57,15 @@ final class ClientLibraryTest {
 
     @Test
     void servesAProgramOutsideOfTheTree() throws IOException, InterruptedException {
-        Path repository = folder.resolve("the repository");
-        proglog("install", "--to", repository.toString());
-        Path program = program("examples/clients/java", repository);
+        OutsideProjects projects = OutsideProjects.install(folder);
+        Path program = projects.copy("examples/clients/java");
 
-        maven(program, "package", "dependency:copy-dependencies", "-DincludeScope=runtime");
+        maven(
+                projects,
+                program,
+                "package",
+                "dependency:copy-dependencies",
+                "-DincludeScope=runtime");
 
         List<Path> jars = list(program.resolve("target/dependency"));
         assertThat(jars)
@@ -73,7 +77,7 @@ final class ClientLibraryTest {
         assertHasOneNetty(jars);
         assertIsAModuleWithItsProtos(jars);
 
-        assertThat(list(repository.resolve("dev/proglog/proglog-client")))
+        assertThat(list(projects.repository().resolve("dev/proglog/proglog-client")))
                 .singleElement()
                 .satisfies(version ->
                         assertThat(version)
@@ -117,11 +121,10 @@ final class ClientLibraryTest {
     @Test
     @Timeout(300)
     void anApplicationIsTestedWithANodeOfItsOwn() throws IOException, InterruptedException {
-        Path repository = folder.resolve("repository");
-        proglog("install", "--to", repository.toString());
-        Path program = program("examples/orders", repository);
+        OutsideProjects projects = OutsideProjects.install(folder);
+        Path program = projects.copy("examples/orders");
 
-        maven(program, "test", "dependency:copy-dependencies");
+        maven(projects, program, "test", "dependency:copy-dependencies");
 
         assertHasOneNetty(list(program.resolve("target/dependency")));
         assertThat(program.resolve("target/surefire-reports/shop.BillingTest.txt"))
@@ -129,29 +132,11 @@ final class ClientLibraryTest {
                 .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0");
     }
 
-    private Path program(String name, Path repository) throws IOException {
-        Path example = root.resolve(name);
-        Path program = Files.createDirectories(folder.resolve("a program")).toRealPath();
-        try (Stream<Path> sources = Files.walk(example.resolve("src"))) {
-            for (Path source : sources.toList()) {
-                Files.copy(source, program.resolve(example.relativize(source)));
-            }
-        }
-        String place =
-                "<repositories><repository><id>proglog</id><url>%s</url></repository></repositories>"
-                        .formatted(repository.toUri());
-        Files.writeString(
-                program.resolve("pom.xml"),
-                Files.readString(example.resolve("pom.xml"))
-                        .replace("</project>", place + "</project>"));
-        return program;
-    }
-
-    private void maven(Path program, String... words) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of(root.resolve("mvnw").toString(), "-B", "-q"));
-        command.addAll(List.of(words));
-        require(Outcome.of(program, environment(), command), command);
+    private static void maven(OutsideProjects projects, Path program, String... words)
+            throws IOException, InterruptedException {
+        require(
+                projects.maven(program, Path.of(System.getProperty("java.home")), words),
+                List.of(words));
     }
 
     private String run(Path program) throws IOException, InterruptedException {
@@ -180,19 +165,10 @@ final class ClientLibraryTest {
         return printed;
     }
 
-    // Maven writes to a local repository of the test's own; it only reads the user's.
     private Map<String, String> environment() {
-        String usual =
-                System.getProperty(
-                        "maven.repo.local", System.getProperty("user.home") + "/.m2/repository");
         return Map.of(
                 "JAVA_HOME",
                 System.getProperty("java.home"),
-                "MAVEN_ARGS",
-                "-Dmaven.repo.local=%s -Dmaven.repo.local.tail=%s"
-                        .formatted(folder.resolve("local"), usual),
-                "MAVEN_OPTS",
-                "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
                 "CI",
                 "true", // no ahead-of-time cache: it would not pay here
                 "PROGLOG_PORT",
