@@ -52,7 +52,7 @@ const RANKS = { exam: -2, 'full-road': -1, production: 1 }
 const rank = (page) => RANKS[page.split('/')[1]] ?? 0
 export const lessons = chapters.flatMap((file) => [
   file,
-  ...readmes(dirname(file), /^(?!mine$|target$)/)
+  ...readmes(dirname(file), /^(?!mine$|target$|packaging$)/)
     .filter((page) => page !== KIND)
     .sort((a, b) => rank(a) - rank(b)),
 ])
@@ -80,8 +80,10 @@ export const groups = [
       '.github/CONTRIBUTING.md',
       'course/README.md',
       'course/workbook/README.md',
+      'tools/README.md',
       'tools/launcher/README.md',
       'tools/laptop/README.md',
+      'ch10-deploy/packaging/README.md',
       'ch10-deploy/THIRD-PARTY.md',
     ],
   },

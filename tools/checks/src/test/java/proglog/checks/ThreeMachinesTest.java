@@ -67,7 +67,7 @@ final class ThreeMachinesTest {
 
     private Path archive() throws IOException, InterruptedException {
         Path files = scratch.resolve("dist");
-        String dist = root.resolve("ch10-deploy/dist").toString();
+        String dist = root.resolve("ch10-deploy/packaging/downloads/build-downloads").toString();
         Outcome outcome =
                 Outcome.of(scratch, Map.of(), List.of(dist, "--to", files.toString(), "tar"));
         assertThat(outcome.exitCode()).as(outcome.printed()).isZero();

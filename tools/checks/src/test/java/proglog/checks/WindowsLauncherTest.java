@@ -193,7 +193,7 @@ final class WindowsLauncherTest {
         Path home = tree.resolveSibling("unpacked");
         Path root = Repository.enclosing().root();
         PageFolder.copy(
-                root.resolve("ch10-deploy/distribution/proglog.cmd"),
+                root.resolve("ch10-deploy/packaging/downloads/proglog.cmd"),
                 home.resolve("bin/proglog.cmd"));
         PageFolder.copy(ToolFolder.launcherClasses(), home.resolve("lib/launcher"));
         PageFolder.copy(tree.resolve("ch10-deploy/target/lib"), home.resolve("lib"));

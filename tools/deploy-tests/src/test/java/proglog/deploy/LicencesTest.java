@@ -25,7 +25,7 @@ final class LicencesTest {
             """;
 
     private final LicencePolicy licences =
-            LicencePolicy.of(Yaml.read(Repository.CHAPTER.resolve("licences.yaml")));
+            LicencePolicy.of(Yaml.read(Repository.CHAPTER.resolve("packaging/licences.yaml")));
 
     @Test
     void everyLibraryOfTheImageHasALicenceThatIsAllowed() {

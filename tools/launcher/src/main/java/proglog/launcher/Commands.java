@@ -184,7 +184,8 @@ record Commands(Machine machine, Checkout checkout) {
         } else if (!arguments.contains("--help") && !arguments.contains("--built")) {
             new MavenHome(machine, root()).program(machine.err()); // the script calls the wrapper
         }
-        return Plan.of(List.of(root().resolve(CHAPTER_10, name).toString())).and(arguments);
+        String script = name.equals("dist") ? "downloads/build-downloads" : "container/build-image";
+        return Plan.of(List.of(root().resolve(CHAPTER_10, "packaging", script).toString())).and(arguments);
     }
 
     private void refuseOnWindows(String message) {

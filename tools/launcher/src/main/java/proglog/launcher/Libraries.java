@@ -15,7 +15,7 @@ record Libraries(Checkout checkout) {
     static final List<String> MODULES =
             List.of("ch10-deploy/test-kit", "ch10-deploy/kafka-test", "tools/bom");
 
-    /// For `ch10-deploy/dist`: takes a built checkout, and the repository's directory.
+    /// For `./proglog dist`: takes a built checkout, and the repository's directory.
     public static void main(String[] args) {
         new Libraries(new Checkout(Path.of(args[0]))).copyTo(Path.of(args[1]));
     }

@@ -1,5 +1,5 @@
 # The container image of a node. `./proglog image` builds it from a context with three archives:
-#   third.tar   libraries, which rarely change, with their native libraries (see image-libraries)
+#   third.tar   libraries, which rarely change, with their native libraries (see trim-libraries)
 #   own.tar     our jars, the JVM flags with the class path (jvm.options, and dev.options for `dev`), the default access
 #               list (acl/) and the default settings (proglog.yaml)
 #   data.tar    the data directories
