@@ -1,0 +1,82 @@
+package proglog.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The first table of a chapter's README says which code is where. `PagesTest` checks its links.
+@Tag("rule")
+final class ChapterMapsTest {
+
+    private static final Repository REPOSITORY = Repository.enclosing();
+    private static final Pattern SIZE =
+            Pattern.compile("]\\(([^)]+)\\) \\(about ([\\d,]+) lines\\)");
+
+    static Stream<String> chapters() {
+        return Stream.concat(
+                CoresTest.LIMITS.stream().map(CoresTest.Limit::chapter),
+                Stream.of("broker/lesson"));
+    }
+
+    static Stream<String> chaptersAndTools() {
+        return Stream.concat(chapters(), Stream.of("tools"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("chaptersAndTools")
+    void namesEachDirectory(String chapter) throws IOException {
+        Path directory = REPOSITORY.root().resolve(chapter);
+        List<String> named = map(directory).links().stream().map(link -> link.replaceFirst("[/#].*", "")).toList();
+
+        assertThat(
+                        filesBelow(directory).stream()
+                                .map(directory::relativize)
+                                .filter(file -> file.getNameCount() > 1)
+                                .map(file -> file.getName(0).toString())
+                                .distinct())
+                .isNotEmpty()
+                .isSubsetOf(named);
+    }
+
+    @ParameterizedTest
+    @MethodSource("chapters")
+    void givesTheSizesOfTheCode(String chapter) throws IOException {
+        Path directory = REPOSITORY.root().resolve(chapter);
+        List<MatchResult> sizes = SIZE.matcher(String.join("\n", map(directory).lines())).results().toList();
+
+        assertThat(sizes).isNotEmpty();
+        for (MatchResult size : sizes) {
+            int lines = 0;
+            for (Path file : filesBelow(directory.resolve(size.group(1)))) {
+                lines += file.toString().endsWith(".java") ? Files.readAllLines(file).size() : 0;
+            }
+            assertThat(Integer.parseInt(size.group(2).replace(",", "")))
+                    .as("the lines of Java in %s/%s", chapter, size.group(1))
+                    .isCloseTo(lines, withinPercentage(10));
+        }
+    }
+
+    private static MarkdownFile map(Path directory) throws IOException {
+        Path page = directory.resolve("README.md");
+        return new MarkdownFile(
+                page,
+                Files.readAllLines(page).stream()
+                        .limit(20)
+                        .filter(line -> line.startsWith("|"))
+                        .toList());
+    }
+
+    private static List<Path> filesBelow(Path directory) throws IOException {
+        return new Repository(directory).files();
+    }
+}
