@@ -132,6 +132,8 @@ record NodeJars(Path directory) {
         List<String> command = new ArrayList<>(List.of(java.toString()));
         FLAGS.forEach(name -> command.add("@" + directory.resolve(name)));
         command.add("-Djava.io.tmpdir=" + Files.createDirectory(data.resolve(".tmp")));
+        // The child runs only the kit's own jars, and verifying them takes an eighth of its start.
+        command.add("-XX:-BytecodeVerificationRemote");
         command.addAll(List.of("-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8"));
         // Our own jars come first, and the wildcard keeps the line short enough for Windows.
         String classPath =
