@@ -132,8 +132,18 @@ record FaultRoute(FaultRules rules) implements Handler {
                 "Produce, Fetch or OffsetCommit");
     }
 
+    // Java's programmers know an error by its exception.
     private static Errors error(String name) {
-        return named(name, Errors.values(), Errors::name, "error", "NOT_LEADER_OR_FOLLOWER");
+        return Stream.of(Errors.values())
+                .filter(one -> one != Errors.NONE && one.exceptionName().endsWith("." + name))
+                .findAny()
+                .orElseGet(() ->
+                        named(
+                                name,
+                                Errors.values(),
+                                Errors::name,
+                                "error",
+                                "NOT_LEADER_OR_FOLLOWER"));
     }
 
     // People write OffsetCommit, OFFSET_COMMIT or offset-commit.

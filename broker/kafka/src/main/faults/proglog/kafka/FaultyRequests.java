@@ -3,7 +3,6 @@ package proglog.kafka;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -32,7 +31,8 @@ final class FaultyRequests implements RequestHandler {
     private final FaultRules rules;
     private final Topics topics;
     // What takes the place of the handlers' last word on a response.
-    private final Map<RequestHeader, Consumer<ApiMessage>> endings = new IdentityHashMap<>();
+    private final IdentityHashMap<RequestHeader, Consumer<ApiMessage>> endings =
+            new IdentityHashMap<>();
     private Optional<IllegalStateException> loss = Optional.empty();
 
     FaultyRequests(RequestHandler apis, FaultRules rules, Topics topics) {

@@ -67,7 +67,7 @@ final class FaultsTest {
 
     @Test
     void anErrorSparesTheOtherTopicsOfARequest() throws Exception {
-        broker.on("Produce").topic("left").respondWith("POLICY_VIOLATION");
+        broker.on("Produce").topic("left").respondWith("PolicyViolationException");
         broker.on("CreateTopics").topic("bad").respondWith("POLICY_VIOLATION");
         try (var producer = clients.producer(Map.of("linger.ms", 60_000));
                 var admin = clients.admin()) {
