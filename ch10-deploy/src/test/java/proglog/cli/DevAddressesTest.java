@@ -77,7 +77,7 @@ final class DevAddressesTest {
 
             assertThatThrownBy(() -> DevAddresses.requireFree(address, "--kafka-port"))
                     .hasMessageStartingWith("cannot listen on 127.0.0.1:" + address.getPort())
-                    .hasMessageEndingWith("with --kafka-port or --bind-addr");
+                    .hasMessageEndingWith("another address with --kafka-port");
         }
     }
 

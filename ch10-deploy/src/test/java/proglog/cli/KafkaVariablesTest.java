@@ -187,6 +187,14 @@ final class KafkaVariablesTest {
     }
 
     @Test
+    void warnsOfAnUnknownNameThatNoVariableHasGiven() {
+        assertThat(
+                        new DevSettings(Map.of("num.partitons", "3"), Map.of())
+                                .notices(false, Optional.empty()))
+                .containsExactly("warning: Kafka 4 has no setting 'num.partitons'");
+    }
+
+    @Test
     void warnsOfABatchSizeThatItLowers() {
         var settings = new KafkaVariables(Map.of("KAFKA_MESSAGE_MAX_BYTES", "50000000")).settings();
 

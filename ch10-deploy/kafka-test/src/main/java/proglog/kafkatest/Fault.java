@@ -19,14 +19,19 @@ public final class Fault {
         return finalHits.orElseGet(() -> hits("GET"));
     }
 
-    /// Removes the rule, and ends its delays. Removing it again does nothing.
+    /// Removes the rule, and ends its delays. Does nothing if the rule has ended.
     public synchronized void remove() {
-        if (finalHits.isEmpty()) {
+        if (finalHits.isEmpty() && node.isAlive()) {
             finalHits = OptionalInt.of(hits("DELETE"));
         }
     }
 
     private int hits(String method) {
+        if (!node.isAlive() && !node.hasCrashed()) {
+            throw new IllegalStateException(
+                    "the rule has ended with the node; call hits() before kill(), restart() or"
+                            + " close()");
+        }
         return Json.number(node.call(method, path, ""), "hits");
     }
 }

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -42,8 +41,7 @@ final class NodeProcess {
     }
 
     /// Returns when the node is ready.
-    static NodeProcess start(List<String> command, Map<String, String> settings)
-            throws IOException {
+    static NodeProcess start(List<String> command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         // Those variables are meant for the tests, such as the port of a debugger.
         builder.environment()
@@ -51,7 +49,7 @@ final class NodeProcess {
                 .removeIf(name ->
                         name.matches(
                                 "(KAFKA|PROGLOG)_.*|CLUSTER_ID|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS"));
-        settings.forEach((name, value) -> builder.environment().put(variable(name), value));
+
         NodeProcess node = new NodeProcess(builder.start());
         Thread reader = new Thread(node::read, "test-broker-output");
         reader.setDaemon(true);
@@ -65,15 +63,6 @@ final class NodeProcess {
                             : "is not ready after " + PATIENCE.toSeconds() + " s");
         }
         return node;
-    }
-
-    /// The variable by which Kafka's image takes the setting `name`.
-    static String variable(String name) {
-        return "KAFKA_"
-                + name.replace("_", "__")
-                        .replace("-", "___")
-                        .replace('.', '_')
-                        .toUpperCase(Locale.ROOT);
     }
 
     private void read() {
@@ -133,8 +122,7 @@ final class NodeProcess {
     void requireAlive() {
         if (isKilled) {
             throw new IllegalStateException(
-                    "the test broker was killed, and its fault rules have ended; restart() starts"
-                            + " it again");
+                    "the test broker was killed; restart() starts it again");
         } else if (!process.isAlive()) {
             throw crash();
         }

@@ -13,18 +13,15 @@ import java.util.Map;
 /// If the child has crashed, each call that needs it fails with the end of its server log.
 public final class TestBroker implements AutoCloseable {
 
-    private final Map<String, String> settings;
+    private final boolean hasListeners;
     private final List<String> command;
     private final NodeDirectory directory;
     private NodeProcess node; // guarded by this
     private boolean isClosed; // guarded by this
 
     private TestBroker(
-            Map<String, String> settings,
-            List<String> command,
-            NodeDirectory directory,
-            NodeProcess node) {
-        this.settings = settings;
+            boolean hasListeners, List<String> command, NodeDirectory directory, NodeProcess node) {
+        this.hasListeners = hasListeners;
         this.command = command;
         this.directory = directory;
         this.node = node;
@@ -44,13 +41,12 @@ public final class TestBroker implements AutoCloseable {
             NodeDirectory directory =
                     NodeDirectory.create(Path.of(System.getProperty("java.io.tmpdir")));
             try {
-                List<String> command = jars.command(java, directory.path());
-                List<String> ports =
-                        settings.containsKey("listeners")
-                                ? List.of("--rpc-port=0")
-                                : List.of("--port=0");
-                NodeProcess node = NodeProcess.start(with(command, ports), settings);
-                return new TestBroker(Map.copyOf(settings), command, directory, node);
+                List<String> command = new ArrayList<>(jars.command(java, directory.path()));
+                command.add("--rpc-port=0");
+                settings.forEach((name, value) -> command.add("--override=" + name + "=" + value));
+                boolean hasListeners = settings.containsKey("listeners");
+                NodeProcess node = NodeProcess.start(onPort(command, hasListeners, "0"));
+                return new TestBroker(hasListeners, command, directory, node);
             } catch (IOException | RuntimeException failure) {
                 directory.close();
                 throw failure;
@@ -60,9 +56,11 @@ public final class TestBroker implements AutoCloseable {
         }
     }
 
-    private static List<String> with(List<String> command, List<String> options) {
+    private static List<String> onPort(List<String> command, boolean hasListeners, String port) {
         List<String> all = new ArrayList<>(command);
-        all.addAll(options);
+        if (!hasListeners) {
+            all.add("--port=" + port);
+        }
         return all;
     }
 
@@ -101,12 +99,11 @@ public final class TestBroker implements AutoCloseable {
     public synchronized void restart() {
         requireOpen();
         node.kill();
-        List<String> ports =
-                settings.containsKey("listeners")
-                        ? List.of("--rpc-port=0")
-                        : List.of("--rpc-port=0", "--port=" + node.kafka().replaceAll(".*:", ""));
+
         try {
-            node = NodeProcess.start(with(command, ports), settings);
+            node =
+                    NodeProcess.start(
+                            onPort(command, hasListeners, node.kafka().replaceAll(".*:", "")));
         } catch (IOException failure) {
             throw new UncheckedIOException("the test broker cannot restart: " + failure, failure);
         }

@@ -27,12 +27,18 @@ final class TestBrokerTest {
             String address = broker.bootstrapServers();
             clients.send("orders", "pen", Map.of());
 
+            Fault fault = broker.on("Fetch").disconnect();
+
             broker.kill();
             assertThatIllegalStateException()
                     .isThrownBy(broker::removeFaults)
                     .withMessageContaining("restart()");
             broker.restart();
 
+            fault.remove();
+            assertThatIllegalStateException()
+                    .isThrownBy(fault::hits)
+                    .withMessageContaining("before kill()");
             assertThat(broker.bootstrapServers()).isEqualTo(address);
             assertThat(clients.values("orders")).containsExactly("pen");
             try (var producer = clients.producer(Map.of())) {
@@ -45,7 +51,7 @@ final class TestBrokerTest {
     void aFailedStartShowsWhatTheNodeHasSaid() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> TestBroker.start(Map.of("num.partitions", "many")))
-                .withMessageContainingAll("has not started", "many");
+                .withMessageContainingAll("has not started", "num.partitions is 'many'");
     }
 
     @Test

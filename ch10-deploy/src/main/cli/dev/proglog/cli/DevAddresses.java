@@ -107,7 +107,7 @@ record DevAddresses(InetAddress bind, boolean isContainer) {
                             .map(process -> ", by " + process.text())
                             .orElse("");
             throw new IOException(
-                    "cannot listen on %s: %s%s; choose another address with %s or --bind-addr"
+                    "cannot listen on %s: %s%s; choose another address with %s"
                             .formatted(HostPort.of(address), failure.getMessage(), holder, option),
                     failure);
         }

@@ -136,6 +136,10 @@ final class DevCommand implements Callable<Integer> {
     @Option(names = "--attached", hidden = true)
     private boolean isAttached;
 
+    // For TestBroker: Kafka's settings by their names, in place of the variables.
+    @Option(names = "--override", hidden = true)
+    private Map<String, String> overrides = Map.of();
+
     @Spec private CommandSpec spec = CommandSpec.create();
 
     private final CommandContext context;
@@ -218,7 +222,9 @@ final class DevCommand implements Callable<Integer> {
                 DevAddresses.of(bind.orElse(isContainer ? "0.0.0.0" : "localhost"), isContainer);
         KafkaVariables given = new KafkaVariables(context.environment());
         DevSettings kafka =
-                (script.isPresent() ? given.withScript(script.get()) : given).settings();
+                isAttached
+                        ? new DevSettings(overrides, Map.of())
+                        : (script.isPresent() ? given.withScript(script.get()) : given).settings();
         Map<Setting, String> flags = kafka.flags();
         List<Listener> listeners = listeners(kafka);
         List<DevListener> sockets = new ArrayList<>();
@@ -226,7 +232,8 @@ final class DevCommand implements Callable<Integer> {
             sockets.addAll(addresses.sockets(listener));
         }
         for (DevListener socket : sockets) {
-            DevAddresses.requireFree(socket.bind(), "--port");
+            DevAddresses.requireFree(
+                    socket.bind(), isAttached ? "listeners" : "--port or --bind-addr");
         }
         if (isContainer && data.isEmpty()) {
             data = volumes.dataDirectory(kafka.logDirectory());
@@ -278,7 +285,8 @@ final class DevCommand implements Callable<Integer> {
             Parts parts)
             throws IOException {
         for (int own : List.of(rpc, rpc + ADMIN_OFFSET)) {
-            DevAddresses.requireFree(new InetSocketAddress(addresses.bind(), own), "--rpc-port");
+            DevAddresses.requireFree(
+                    new InetSocketAddress(addresses.bind(), own), "--rpc-port or --bind-addr");
         }
         DevDirectory directory =
                 parts.add(
@@ -343,7 +351,7 @@ final class DevCommand implements Callable<Integer> {
                             + " that reaches it may do everything%n",
                     addresses.bind().getHostAddress());
         }
-        kafka.notices(addresses.isContainer() || isAttached, data)
+        kafka.notices(addresses.isContainer(), data)
                 .forEach(line -> err.println("proglog: " + line));
         List<String> misleading =
                 Stream.of("PROGLOG_ADDR", "PROGLOG_CERTS")

@@ -137,9 +137,9 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
                 .map(Path::of);
     }
 
-    /// The lines for the start of a node with the directory `data`. Unless all variables `areOurs`,
-    /// as in a container, an unknown name belongs to another program.
-    List<String> notices(boolean areOurs, Optional<Path> data) {
+    /// The lines for the start of a node with the directory `data`. Outside a container, an unknown
+    /// variable belongs to another program.
+    List<String> notices(boolean isContainer, Optional<Path> data) {
         boolean usesLogDirectory = data.map(Path::getParent).equals(logDirectory());
         Predicate<String> isIdle =
                 name ->
@@ -147,13 +147,17 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
                                 ? !usesLogDirectory
                                 : Treatment.of(name)
                                         .map(Treatment.Harmless.class::isInstance)
-                                        .orElse(areOurs);
+                                        .orElse(isContainer);
         List<String> idle =
                 values.keySet().stream().filter(isIdle).map(this::spelled).sorted().toList();
         List<String> lines = new ArrayList<>();
         if (!idle.isEmpty()) {
             lines.add("these have no effect: " + String.join(", ", idle));
         }
+        values.keySet().stream()
+                .filter(name -> Treatment.of(name).isEmpty() && !spellings.containsKey(name))
+                .sorted()
+                .forEach(name -> lines.add("warning: Kafka 4 has no setting '%s'".formatted(name)));
         if (exceedsMessageLimit()) {
             lines.add(
                     "warning: %s counts as %s, because a batch is limited to 16 MiB"

@@ -36,7 +36,10 @@ final class ChapterMapsTest {
     @MethodSource("chaptersAndTools")
     void namesEachDirectory(String chapter) throws IOException {
         Path directory = REPOSITORY.root().resolve(chapter);
-        List<String> named = map(directory).links().stream().map(link -> link.replaceFirst("[/#].*", "")).toList();
+        List<String> named =
+                map(directory).links().stream()
+                        .map(link -> link.replaceFirst("[/#].*", ""))
+                        .toList();
 
         assertThat(
                         filesBelow(directory).stream()
@@ -52,7 +55,8 @@ final class ChapterMapsTest {
     @MethodSource("chapters")
     void givesTheSizesOfTheCode(String chapter) throws IOException {
         Path directory = REPOSITORY.root().resolve(chapter);
-        List<MatchResult> sizes = SIZE.matcher(String.join("\n", map(directory).lines())).results().toList();
+        List<MatchResult> sizes =
+                SIZE.matcher(String.join("\n", map(directory).lines())).results().toList();
 
         assertThat(sizes).isNotEmpty();
         for (MatchResult size : sizes) {

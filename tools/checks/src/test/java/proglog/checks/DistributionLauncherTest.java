@@ -33,7 +33,9 @@ final class DistributionLauncherTest {
         home = folder.resolve("two words: a folder");
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("lib"));
-        Files.copy(real.resolve("ch10-deploy/packaging/downloads/proglog"), home.resolve("bin/proglog"));
+        Files.copy(
+                real.resolve("ch10-deploy/packaging/downloads/proglog"),
+                home.resolve("bin/proglog"));
         Files.copy(real.resolve("tools/launcher/launcher.sh"), home.resolve("lib/launcher.sh"));
         Files.copy(
                 real.resolve("tools/launcher/launcher.flags"), home.resolve("lib/launcher.flags"));

@@ -39,7 +39,12 @@ final class DistributionTest {
 
     private static Path build(Path to) {
         Program.run(
-                List.of(Repository.CHAPTER.resolve("packaging/downloads/build-downloads").toString(), "--to", to.toString()),
+                List.of(
+                        Repository.CHAPTER
+                                .resolve("packaging/downloads/build-downloads")
+                                .toString(),
+                        "--to",
+                        to.toString()),
                 Map.of("JAVA_HOME", System.getProperty("java.home")));
         return to;
     }

@@ -185,7 +185,8 @@ record Commands(Machine machine, Checkout checkout) {
             new MavenHome(machine, root()).program(machine.err()); // the script calls the wrapper
         }
         String script = name.equals("dist") ? "downloads/build-downloads" : "container/build-image";
-        return Plan.of(List.of(root().resolve(CHAPTER_10, "packaging", script).toString())).and(arguments);
+        return Plan.of(List.of(root().resolve(CHAPTER_10, "packaging", script).toString()))
+                .and(arguments);
     }
 
     private void refuseOnWindows(String message) {
