@@ -45,7 +45,7 @@ final class FaultCommandTest {
                     .containsPattern("1 +Metadata +any +mine +delay 1 ms +always +0");
             assertThat(fault("add DescribeCluster --disconnect").exitCode()).isZero();
             assertThat(fault("add Heartbeat -t orders --lose-response").printed())
-                    .contains("names no topic");
+                    .contains("no list of topics");
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", "localhost:" + port))) {
                 assertThat(admin.describeCluster().nodes().get()).hasSize(1);
             }

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import proglog.kafkatest.TestBroker;
 
 /// Projects outside of the tree test themselves with `proglog-kafka-test`.
 @Tag("external")
@@ -32,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(600)
 final class TestBrokerProjectsTest {
 
+    private static final String VERSION = "0.1.0-SNAPSHOT";
     private static final String SHOP = "examples/kafka-test";
     private static final String OTHERS = "tools/checks/src/test/resources/kafka-test/";
     private static final Path JAVA_25 = Path.of(System.getProperty("java.home"));
@@ -92,6 +96,20 @@ final class TestBrokerProjectsTest {
                 .doesNotContain("netty", "ch10-deploy", "spring");
     }
 
+    @Test
+    void theKitsJarHasNoClassOfAnotherPackage() throws IOException {
+        String name = "dev/proglog/%1$s/%2$s/%1$s-%2$s.jar";
+        Path file = projects.repository().resolve(name.formatted("proglog-kafka-test", VERSION));
+        String own = TestBroker.class.getPackageName().replace('.', '/');
+
+        try (ZipFile jar = new ZipFile(file.toFile())) {
+            assertThat(jar.stream().map(ZipEntry::getName))
+                    .filteredOn(entry -> entry.endsWith(".class"))
+                    .isNotEmpty()
+                    .allMatch(entry -> entry.startsWith(own + "/"));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "0, Writer, aLostAcknowledgementWritesNoDuplicate, expected: <1> but was: <2>",
@@ -142,7 +160,7 @@ final class TestBrokerProjectsTest {
     @Test
     void theOtherKitSaysWhyItCannotRunBesideSpringBoot3() throws Exception {
         Path program = springBoot3();
-        addDependency(program, "dev.proglog", "proglog-test", "0.1.0-SNAPSHOT");
+        addDependency(program, "dev.proglog", "proglog-test", VERSION);
         Files.writeString(
                 program.resolve("src/test/java/shop/OldTest.java"),
                 "package shop; class OldTest { @org.junit.jupiter.api.Test void starts() {"

@@ -24,7 +24,8 @@ final class LibrariesTest {
         assertThat(Main.run(toy.on("Windows 11"), words)).isZero();
 
         assertThat(Text.names(ours))
-                .containsExactly("bom", "ch03-storage", "ch10-deploy", "parent", "test-kit");
+                .containsExactly(
+                        "bom", "ch03-storage", "ch10-deploy", "kafka-test", "parent", "test-kit");
         assertThat(Text.names(ours.resolve("test-kit/1.0")))
                 .containsExactly(
                         "test-kit-1.0.jar",

@@ -21,6 +21,7 @@ final class ToyCheckout {
                     "ch03-storage",
                     "ch10-deploy",
                     "ch10-deploy/test-kit",
+                    "ch10-deploy/kafka-test",
                     "tools/bom",
                     "tools/suite");
 

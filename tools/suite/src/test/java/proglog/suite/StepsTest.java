@@ -33,6 +33,8 @@ final class StepsTest {
                     "tools/fuzz/", "-pl tools/fuzz",
                     "tools/kafka-suites/", "-pl tools/kafka-suites",
                     "examples/orders/", "slow_tests", // ClientLibraryTest builds it
+                    "examples/kafka-test/", "slow_tests", // TestBrokerProjectsTest builds it
+                    "tools/checks/src/test/resources/kafka-test/", "slow_tests", // and these
                     "ch10-deploy/answer/files/", "slow_tests"); // Stage10gTest builds it
 
     // A reader fills this class in.
