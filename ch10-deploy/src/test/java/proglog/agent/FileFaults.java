@@ -213,6 +213,7 @@ final class FileFaults {
     private void cutPower() throws Exception {
         watches.values().forEach(WatchedDirectory::kill);
         cluster.stopWatched();
+        cluster.awaitClosed();
         WatchedDirectory.heal();
         for (var one : faults.entrySet()) {
             UnsyncedNames names = new UnsyncedNames(watch(one.getKey()).trace());

@@ -10,10 +10,12 @@ import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -222,6 +224,30 @@ final class ReplicaLives implements AutoCloseable {
     void stopWatched() {
         agents.stop("c");
         agents.stop("a");
+    }
+
+    /// A node that stops abandons the replicas that are slow to close. Its process would end them,
+    /// but here they could still change their files.
+    void awaitClosed() throws IOException {
+        Deadline deadline = Deadline.after(PATIENCE);
+        while (hasOpenLog()) {
+            assertThat(deadline.pause(Duration.ofMillis(200))).as("all logs are closed").isTrue();
+        }
+    }
+
+    private boolean hasOpenLog() throws IOException {
+        Set<Path> directories = new HashSet<>();
+        try (var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+            for (Path descriptor : descriptors) {
+                try {
+                    directories.add(Files.readSymbolicLink(descriptor).resolveSibling(""));
+                } catch (NoSuchFileException _) {
+                    // It has been closed meanwhile.
+                }
+            }
+        }
+        return lives.stream()
+                .anyMatch(life -> directories.contains(agents.replicaLog(life.node, life.id)));
     }
 
     void startWatched() throws IOException {
