@@ -47,9 +47,9 @@ const KIND = 'ch10-deploy/kind/README.md'
 /** Pages that only lead on from an address that released programs print. */
 const moved = files('docs', /^(?!README|architecture).*\.md$/)
 
-// A chapter's pages: the main road, the exam, the full road, the side trips, and the production version.
+// A chapter's pages: the main road (README.md, 2-…, 3-…), the exam, the full road, the side trips, and the production version.
 const RANKS = { exam: -2, 'full-road': -1, production: 1 }
-const rank = (page) => RANKS[page.split('/')[1]] ?? 0
+const rank = (page) => (/\/\d-/.test(page) ? -3 : (RANKS[page.split('/')[1]] ?? 0))
 export const lessons = chapters.flatMap((file) => [
   file,
   ...readmes(dirname(file), /^(?!mine$|target$|packaging$)/)

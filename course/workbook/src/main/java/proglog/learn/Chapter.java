@@ -111,6 +111,13 @@ final class Chapter implements Comparable<Chapter> {
                 .toList();
     }
 
+    /// The pages of its road in order: its README, and those of its directories `2-…`, `3-…`.
+    List<String> road() {
+        return pages().stream()
+                .filter(page -> page.equals(Section.README) || page.matches("\\d-.*"))
+                .toList();
+    }
+
     /// What its tests run on.
     ClassPath classPath() {
         return modules().stream().map(ClassPath::of).reduce(ClassPath::and).orElseThrow();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Ties the lesson of a stage to its mistakes. Each mistake quotes the rule that it breaks, so no
@@ -23,14 +24,14 @@ record Rules(Stage stage, List<Mistake> mistakes) {
 
     /// What ties them badly; nothing if all is well.
     List<String> problems() {
-        String page = plain(Chapter.read(stage.chapter().folder().resolve(stage.section().page())));
+        String lesson = plain(pagesSoFar());
         List<String> problems = new ArrayList<>();
         for (Mistake mistake : mistakes) {
             if (mistake.rules().isEmpty()) {
                 problems.add("%s has no line 'rule: '".formatted(mistake.name()));
             }
             for (String quote : quotes(mistake).toList()) {
-                if (!page.contains(quote) || quote.split(" ", -1).length < LEAST_WORDS) {
+                if (!lesson.contains(quote) || quote.split(" ", -1).length < LEAST_WORDS) {
                     problems.add(
                             "%s should quote at least %s words of its lesson, not: %s"
                                     .formatted(mistake.name(), LEAST_WORDS, quote));
@@ -44,6 +45,17 @@ record Rules(Stage stage, List<Mistake> mistakes) {
                 .map(rule -> "no mistake of %s breaks the rule: %s".formatted(stage.name(), rule))
                 .forEach(problems::add);
         return problems;
+    }
+
+    // The rules of a road's earlier pages still hold. Any other page stands by itself.
+    private String pagesSoFar() {
+        String own = stage.section().page();
+        List<String> road = stage.chapter().road();
+        List<String> pages =
+                road.contains(own) ? road.subList(0, road.indexOf(own) + 1) : List.of(own);
+        return pages.stream()
+                .map(page -> Chapter.read(stage.chapter().folder().resolve(page)))
+                .collect(Collectors.joining("\n"));
     }
 
     private Stream<String> unquotedDemands(String paragraph) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,6 +141,30 @@ final class StagesTest {
                         "no mistake of stage image breaks the rule: It must be small.");
         assertThat(new Rules(stage, List.of(new Mistake("3c-mute", ""))).problems())
                 .contains("3c-mute has no line 'rule: '");
+    }
+
+    @Test
+    void letsAMistakeQuoteOnlyItsOwnPageAndTheEarlierOnesOfItsRoad() throws IOException {
+        String lesson = toy.read("ch03-toy/README.md");
+        toy.write(
+                "ch03-toy/README.md",
+                lesson.replaceFirst("(?s)### Stage image.*", "a rule of page one"));
+        toy.write("ch03-toy/2-image/README.md", "### Stage image: build\na rule of page two");
+        toy.write("ch03-toy/3-more/README.md", "a rule of page three");
+        toy.write("ch03-toy/full-road/README.md", "### Stage pods: deploy\na rule of page four");
+
+        assertThat(quotablePages("image")).containsExactly("one", "two");
+        assertThat(quotablePages("pods")).containsExactly("four");
+    }
+
+    private List<String> quotablePages(String name) {
+        Stage stage = Stage.called(toy.course, name);
+        return Stream.of("one", "two", "three", "four")
+                .filter(page -> {
+                    Mistake mistake = new Mistake("quotes", "rule: a rule of page " + page);
+                    return new Rules(stage, List.of(mistake)).problems().isEmpty();
+                })
+                .toList();
     }
 
     @Test

@@ -28,7 +28,7 @@ final class LessonsTest {
     private final CourseMap map = CourseMap.of(course);
 
     @Test
-    void aChaptersReadmeHasItsRoadInOrderAndNoOtherStage() {
+    void theRoadsPagesHaveItsStagesInOrderAndNoOthers() {
         for (Chapter chapter : course.chapters()) {
             boolean isMain = map.on(MAIN).stream().anyMatch(chapter.stages()::contains);
             List<String> road =
@@ -38,8 +38,8 @@ final class LessonsTest {
                             .toList();
 
             assertThat(
-                            page(chapter, Section.README)
-                                    .lines()
+                            chapter.road().stream()
+                                    .flatMap(name -> page(chapter, name).lines())
                                     .filter(line -> line.startsWith("### Stage ")))
                     .as(chapter.name())
                     .containsExactlyElementsOf(road);
@@ -47,12 +47,18 @@ final class LessonsTest {
     }
 
     @Test
-    void aChapterOpensWithTheSystemAndEndsWithItsQuestions() {
+    void aChapterOpensWithTheSystemAndEachPageEndsWithQuestionsAndTheWayOn() {
         for (Chapter chapter : course.chapters()) {
-            List<String> sections = List.of(page(chapter, Section.README).split("\n## ", -1));
-
-            assertThat(sections.getFirst()).as(chapter.name()).contains("](system.svg)");
-            assertThat(sections.getLast()).as(chapter.name()).startsWith("Questions");
+            List<String> road = chapter.road();
+            assertThat(sections(chapter, Section.README).getFirst())
+                    .as(chapter.name())
+                    .contains("](system.svg)");
+            for (int i = 0; i < road.size(); i++) {
+                assertThat(sections(chapter, road.get(i)).getLast())
+                        .as("%s/%s", chapter.name(), road.get(i))
+                        .startsWith("Questions")
+                        .contains(i + 1 < road.size() ? road.get(i + 1) + ")" : "");
+            }
         }
     }
 
@@ -124,6 +130,10 @@ final class LessonsTest {
                                 chapter.pages().stream().map(name -> page(chapter, name)));
         return Stream.concat(pages, map.stages().stream().map(Stage::hints).map(Chapter::read))
                 .flatMap(String::lines);
+    }
+
+    private static List<String> sections(Chapter chapter, String name) {
+        return List.of(page(chapter, name).split("\n## ", -1));
     }
 
     private static String page(Chapter chapter, String name) {
