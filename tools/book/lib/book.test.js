@@ -8,7 +8,7 @@ import { check } from './check.js'
 import { glossary } from './glossary.js'
 import { Needed, addressOf } from './links.js'
 import { checkInclude, relink } from './markdown.js'
-import { answerFiles, chapters, pages, read } from './pages.js'
+import { answerFiles, chapters, lessons, pages, read } from './pages.js'
 import { slugify } from './slug.js'
 import { terminals } from './terminals.js'
 
@@ -90,6 +90,11 @@ test('an include of a file that is not there is refused', () => {
 test('the glossary has words of every chapter', () => {
   const page = glossary((text) => text)
   for (const chapter of chapters) assert.match(page, new RegExp(`${chapter.replace('README.md', '')}#new-words`))
+})
+
+test('the pages of a road follow each other, before the side trips', () => {
+  const folders = lessons.filter((page) => page.startsWith('ch08')).map((page) => page.split('/')[1])
+  assert.deepEqual(folders.slice(0, 5), ['README.md', '2-replication', '3-your-log', '4-long-running', 'atomix'])
 })
 
 test('headings have the names that code hosts give them', () => {

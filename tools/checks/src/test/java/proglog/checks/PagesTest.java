@@ -34,7 +34,7 @@ final class PagesTest {
     }
 
     @Test
-    void theAddressesThatReleasedProgramsPrintStillLeadSomewhere() throws IOException {
+    void theAddressesOfReleasedVersionsStillLeadSomewhere() throws IOException {
         MarkdownFile readme = MarkdownFile.read(repository.root().resolve("README.md"));
 
         assertThat(read("tools/checks/src/test/resources/released/addresses.txt").lines())

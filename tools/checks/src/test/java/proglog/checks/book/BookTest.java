@@ -138,7 +138,7 @@ final class BookTest {
                 "chapter 8 among the results",
                 () ->
                         browser.texts(".results .result").stream()
-                                .anyMatch(result -> result.contains("agreeing what comes next")));
+                                .anyMatch(result -> result.contains("Chapter 8, page")));
         browser.find(".results .result").click();
 
         browser.await("the page", () -> !reader.is("location.pathname === '/index.html'"));
