@@ -12,8 +12,8 @@ import proglog.learn.Expectation.Verdict;
 /// That the stages of a chapter can be trusted. The starter fails each stage, and is named if it
 /// blocks. An earlier answer passes its stage and those before it, and fails the next. Each mistake
 /// fails with its words, and an answer of another design passes. So does the answer with only the
-/// stages that it needs. The build itself runs the last answer. On the roads, [Rules] ties the
-/// mistakes to the lesson.
+/// stages that it needs, and each [WorkedStep] of a lesson. The build itself runs the last answer.
+/// On the roads, [Rules] ties the mistakes to the lesson.
 ///
 /// This class compiles the trials, and a [ProofPlan] runs them. For one thread only.
 public final class StageProof {
@@ -132,6 +132,7 @@ public final class StageProof {
             planEarlier(answer, place);
         }
         planOtherAnswers(stage);
+        planWorkedSteps(stage);
         if (!stage.writes().isEmpty()) { // a reader's other files have only the starter's members
             ProjectFiles alone =
                     answers.with(
@@ -170,13 +171,14 @@ public final class StageProof {
         }
     }
 
-    /// Plans only that the model answer and the other right answers are green.
+    /// Plans only that the model answer, its worked steps and the other right answers are green.
     void planAnswers(Stage stage) {
         if (stage.isOfGuidedRaft()) {
             plan(stage);
         } else {
             expectGreen("the answer", answer(stage), stage);
             planOtherAnswers(stage);
+            planWorkedSteps(stage);
         }
     }
 
@@ -245,6 +247,20 @@ public final class StageProof {
                         stage,
                         Optional.empty());
             }
+        }
+    }
+
+    private void planWorkedSteps(Stage stage) {
+        List<WorkedStep> steps = WorkedStep.of(stage);
+        ProjectFiles files = answers.with(blank, stages.subList(0, stages.indexOf(stage)));
+        for (int i = 0; i < steps.size(); i++) {
+            String name = "step %s of %s".formatted(i + 1, stage.shortName());
+            files = steps.get(i).after(files, answer(stage));
+            Stage last = new StageNames(stages).required(steps.get(i).greenUpTo());
+            for (Stage done : last.earlierInItsFiles()) {
+                expectIfWhole(stage, name, files, done, Optional.empty());
+            }
+            expectIfWhole(stage, name, files, last, Optional.empty());
         }
     }
 

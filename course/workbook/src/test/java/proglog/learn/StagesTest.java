@@ -221,6 +221,26 @@ final class StagesTest {
                 .startsWith("1\nthe answer, in stage sum should get no warning:");
     }
 
+    @Test
+    void provesEachWorkedStepOnWhatTheStepsBeforeItHaveLeft() throws IOException {
+        String steps =
+                """
+                <!-- step, green up to sum: 1.diff -->
+                <!-- step, green up to sum: 2.diff -->
+                <!-- step, green up to extra-sum: Extra.java -->
+                """;
+        String lesson = toy.read("ch03-toy/README.md");
+        toy.write(
+                "ch03-toy/README.md", lesson.replace("### Stage image", steps + "### Stage image"));
+        toy.write("ch03-toy/stages/3b/Extra.java", ToyStages.type("Extra", 4));
+        toy.write("ch03-toy/stages/3b/1.diff", "@@ Sum.java: value @@\n-4\n+2 + 2\n");
+        toy.write("ch03-toy/stages/3b/2.diff", "@@ Sum.java: value @@\n-2 + 2\n+5\n");
+
+        assertThat(toy.learn("prove", "--answers", "3b"))
+                .startsWith("1\nstep 2 of extra-sum, in stage sum should be green:")
+                .endsWith("1 problems\n");
+    }
+
     private void writeRules(String prose, String quote) throws IOException {
         String lesson = toy.read("ch03-toy/README.md");
         toy.write(
