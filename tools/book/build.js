@@ -41,7 +41,7 @@ function write(place, text) {
   writeFileSync(file, text)
 }
 
-const LANGUAGES = { '.md': 'md', '.java': 'java', '.proto': 'proto', '.yaml': 'yaml', '.yml': 'yaml', '.json': 'json', '.js': 'js', '.xml': 'xml', '.html': 'html', '.css': 'css', '.sh': 'sh' }
+const LANGUAGES = { '.md': 'md', '.java': 'java', '.proto': 'proto', '.yaml': 'yaml', '.yml': 'yaml', '.json': 'json', '.js': 'js', '.xml': 'xml', '.html': 'html', '.css': 'css', '.sh': 'sh', '.diff': 'diff' }
 
 const SOURCE = ['---', 'outline: false', 'aside: false', 'prev: false', 'next: false', 'pageClass: source', '---'].join('\n')
 
