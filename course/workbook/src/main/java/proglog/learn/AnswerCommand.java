@@ -36,22 +36,21 @@ record AnswerCommand(Project project, PrintStream out) {
                 part.file().lines(part.method()).forEach(out::println);
             }
         } else {
-            Path folder = answers.folder(stage);
+            ProjectFiles answer = answers.of(stage);
             List<Stage> earlier =
                     chapter.stages().stream()
                             .takeWhile(other ->
                                     !other.sharesFilesWith(stage)
-                                            || !answers.folder(other).equals(folder))
+                                            || !answers.of(other).equals(answer))
                             .toList();
             Map<String, String> before = answers.with(answers.starter(), earlier).texts();
-            answers.of(stage)
-                    .texts()
+            answer.texts()
                     .forEach((name, text) -> {
                         if (!text.equals(before.get(name))) {
                             out.printf("==== %s%n%s%n", name, text);
                         }
                     });
-            out.printf("all of its files are in %s%n", project.root().relativize(folder));
+            out.printf("these files are in %s%n", project.root().relativize(answers.folder(stage)));
         }
         out.printf("./learn solution %s --take puts it into your project%n", stage.shortName());
         return 0;

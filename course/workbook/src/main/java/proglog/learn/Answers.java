@@ -15,9 +15,10 @@ import java.util.stream.Collectors;
 
 /// The starter of a reader's project, and the model answers that take its place. Immutable.
 ///
-/// A chapter's folder `answer` has its package as it is after the last stage, and `stages/3b` as it
-/// is after an earlier one. Their subfolder `files`, like the starter's, has what lands in the
-/// project under the same path. The starters and answers of Raft are made from its tasks.
+/// A chapter's folder `answer` has its package as it is after the last stage, and `stages/3b` has
+/// the files that an earlier stage adds or changes. Their subfolder `files`, like the starter's,
+/// has what lands in the project under the same path. The starters and answers of Raft are made
+/// from its tasks.
 record Answers(Course course) {
 
     private static final Set<String> GIVEN = Set.of("Main.java", "package-info.java");
@@ -194,17 +195,20 @@ record Answers(Course course) {
         return read(chapter.folder().resolve("answer"), JAVA);
     }
 
-    /// The folder with the answer of `stage`: its own, or that of the next stage in the same files.
-    Path folder(Stage stage) {
+    /// Whether the answer of `stage` is an earlier one, and not the chapter's: it or a later stage
+    /// in the same files has a directory in `stages`.
+    boolean isEarlier(Stage stage) {
         return stage.chapter().stages().stream()
                 .dropWhile(other -> !other.equals(stage))
-                .filter(stage::sharesFilesWith)
-                .flatMap(later -> ownFolder(later).stream())
-                .findFirst()
-                .orElse(stage.chapter().folder().resolve("answer"));
+                .anyMatch(later -> stage.sharesFilesWith(later) && ownFolder(later).isPresent());
     }
 
-    /// The folder in `stages`, if this stage has one.
+    /// The directory with the files that `stage` changes.
+    Path folder(Stage stage) {
+        return ownFolder(stage).orElse(stage.chapter().folder().resolve("answer"));
+    }
+
+    /// The directory in `stages`, if this stage has one.
     Optional<Path> ownFolder(Stage stage) {
         return Optional.of(stage.chapter().folder().resolve("stages").resolve(stage.id()))
                 .filter(Files::isDirectory);
@@ -212,10 +216,25 @@ record Answers(Course course) {
 
     /// The files that `stage` is written in, as they are after it.
     ProjectFiles of(Stage stage) {
-        Path folder = folder(stage);
-        return folder.endsWith("answer")
-                ? of(stage.chapter()).named(isWrittenIn(stage))
-                : completed(stage, flat(stage, folder));
+        return isEarlier(stage) ? inherited(stage).with(stored(stage)) : stored(stage);
+    }
+
+    /// The files that `stage` is written in, as the starter and the stages before it leave them.
+    ProjectFiles inherited(Stage stage) {
+        return completed(
+                stage,
+                stage.chapter().stages().stream()
+                        .takeWhile(other -> !other.equals(stage))
+                        .map(this::stored)
+                        .reduce(ProjectFiles.NONE, ProjectFiles::with)
+                        .named(isWrittenIn(stage)));
+    }
+
+    /// The changes of an earlier answer, or else the stage's files in the chapter's answer.
+    ProjectFiles stored(Stage stage) {
+        return isEarlier(stage)
+                ? ownFolder(stage).map(folder -> flat(stage, folder)).orElse(ProjectFiles.NONE)
+                : of(stage.chapter()).named(isWrittenIn(stage));
     }
 
     /// Those files of an earlier or another answer that `stage` is written in. The folder has no

@@ -128,7 +128,7 @@ public final class StageProof {
         if (isWhole(stage)) {
             planStall(stage);
         }
-        if (answers.ownFolder(stage).isPresent()) {
+        if (answers.isEarlier(stage)) {
             planEarlier(answer, place);
         }
         planOtherAnswers(stage);

@@ -84,6 +84,29 @@ final class StagesTest {
     }
 
     @Test
+    void anEarlierAnswerHasTheFilesThatItDoesNotStoreButNoneOfALaterStage() throws IOException {
+        toy.write("ch03-toy/README.md", toy.read("ch03-toy/README.md").replaceAll("<!--.*", ""));
+        toy.write("course/stages/map.txt", "3a sum 1\n3b extra-sum 1\n3c image 1\n3d pods 1\n");
+        toy.write("ch03-toy/stages/3b/Sum.java", ToyStages.type("Sum", 1));
+        toy.write("ch03-toy/stages/3c/Carry.java", ToyStages.type("Carry", 2));
+
+        assertThat(answer("3a")).containsExactly("Extra 0", "Main 4", "Sum 0");
+        assertThat(answer("3b")).containsExactly("Extra 0", "Main 4", "Sum 1");
+        assertThat(answer("3c")).containsExactly("Carry 2", "Extra 0", "Main 4", "Sum 1");
+        assertThat(answer("3d")).containsExactly("Extra 4", "Main 4", "Sum 4");
+        assertThat(toy.learn("solution", "3c")).contains("class Carry").doesNotContain("class Sum");
+    }
+
+    // The name and the value of each class.
+    private List<String> answer(String code) {
+        Course course = new Course(root, root);
+        return new Answers(course)
+                .of(Stage.called(course, code)).texts().values().stream()
+                        .map(text -> text.replaceAll(".*class (\\w+).*return (\\d).*", "$1 $2"))
+                        .toList();
+    }
+
+    @Test
     void takesASharedClassWithALaterStageOnlyIfItIsBlank() throws IOException {
         String lesson = toy.read("ch03-toy/README.md");
         toy.write("ch03-toy/README.md", lesson.replace("Extra.java", "Extra.java +Sum.java"));
