@@ -104,8 +104,8 @@ record AnswerCommand(Project project, PrintStream out) {
                                         .anyMatch(one -> one.chapter().equals(stage.chapter())))
                         .map(stage -> own.named(answers.isWrittenIn(stage)))
                         .reduce(ProjectFiles.NONE, ProjectFiles::with)
-                        .unlike(answers.starter());
-        // The starter of an earlier version differs from today's, and names its stage by the code.
+                        .unlikeInCode(answers.starter());
+        // The starter of an early release has other members, and names its stage by the code.
         return written.unlike(
                 written.having("UnsupportedOperationException(\"stage 10a\")")
                         .named(name ->

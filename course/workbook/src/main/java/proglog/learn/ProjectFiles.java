@@ -67,6 +67,19 @@ record ProjectFiles(NavigableMap<String, String> texts) {
         return named(name -> !Objects.equals(texts.get(name), others.texts.get(name)));
     }
 
+    /// The same, but layout and comments do not count, as they differ between releases' starters.
+    ProjectFiles unlikeInCode(ProjectFiles others) {
+        ProjectFiles differing =
+                edited(ProjectFiles::code).unlike(others.edited(ProjectFiles::code));
+        return named(differing.texts::containsKey);
+    }
+
+    // In a Dockerfile and in YAML, a comment begins with `#`.
+    private static String code(String text) {
+        String rest = text.replaceAll("(?m)^#.*", "");
+        return Tokens.normalized(rest, 0, rest.length());
+    }
+
     /// Writes the files below `folder`, and returns that.
     Path writeTo(Path folder) {
         try {

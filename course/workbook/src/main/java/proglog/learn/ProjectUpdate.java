@@ -129,7 +129,7 @@ record ProjectUpdate(Project project, PrintStream out) {
             return;
         }
         ProjectFiles brought = starter.named(project.answers().isWrittenIn(stage));
-        for (String name : brought.unlike(project.files()).texts().keySet()) {
+        for (String name : brought.unlikeInCode(project.files()).texts().keySet()) {
             if (!isMissing(name)
                     && !stage.writes().contains(Answers.SHARED + Path.of(name).getFileName())) {
                 out.printf(

@@ -110,6 +110,7 @@ final class StagesTest {
     void takesASharedClassWithALaterStageOnlyIfItIsBlank() throws IOException {
         String lesson = toy.read("ch03-toy/README.md");
         toy.write("ch03-toy/README.md", lesson.replace("Extra.java", "Extra.java +Sum.java"));
+        toy.write(PROJECT + SUM, "/// As an earlier release said it.\n" + ToyStages.type("Sum", 0));
         toy.learn("solution", "3b", "--take");
         assertThat(toy.read(PROJECT + SUM)).isEqualTo(ToyStages.type("Sum", 4));
 
