@@ -40,7 +40,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Makes Java from src/main/proto. -->
+      <!-- Generates Java from src/main/proto. -->
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>

@@ -1,1 +1,1 @@
-# Stage image: the image of your node. The build context has the folders app, lib and data.
+# Stage image: the image of your node. The build context has the directories app, lib and data.

@@ -5,7 +5,7 @@ import io.atomix.protocols.raft.RaftClient;
 import java.util.concurrent.CompletableFuture;
 import proglog.course.consensus.LogSession;
 
-/// A session with the [MachineService] of an Atomix cluster (stage atomix-service).
+/// A client session with the [MachineService] of an Atomix cluster (stage atomix-service).
 public final class AtomixClient {
 
     public static CompletableFuture<LogSession> connect(

@@ -7,7 +7,8 @@ import proglog.course.broker.Layout;
 import proglog.course.broker.Machine;
 import proglog.course.broker.Network;
 
-/// Makes the machines and clients of your broker. The lesson is `broker/lesson/README.md`.
+/// Creates the state machines and the clients of your broker. The lesson is
+/// `broker/lesson/README.md`.
 public final class MyBroker implements Broker {
 
     @Override

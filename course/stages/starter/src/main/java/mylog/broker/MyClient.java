@@ -10,7 +10,7 @@ import proglog.course.broker.Network;
 import proglog.course.broker.Page;
 import proglog.course.broker.Producer;
 
-/// One program's client of your broker. Its requests are records of your own.
+/// The client that a program uses to call your broker. Define its requests as Java records.
 final class MyClient implements BrokerClient {
 
     MyClient(Network network) {

@@ -11,12 +11,13 @@ public final class CertificateAuthority {
 
     private CertificateAuthority() {}
 
-    /// Makes the directory `certs` if it is missing, and a new CA in it: `ca.pem` and `ca-key.pem`.
+    /// Creates the directory `certs` if it is missing, and a new CA in it: `ca.pem` and
+    /// `ca-key.pem`.
     public static void create(Path certs, Instant now) throws Exception {
         throw new UnsupportedOperationException("stage authority");
     }
 
-    /// Makes `<name>.pem` and `<name>-key.pem`, signed by the CA in `certs`.
+    /// Writes `<name>.pem` and `<name>-key.pem`, signed by the CA in `certs`.
     ///
     /// @param hosts host names and IP addresses: none for a client, else at least one
     public static void issue(Path certs, String name, Role role, List<String> hosts, Instant now)

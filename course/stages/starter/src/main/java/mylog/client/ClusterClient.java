@@ -5,19 +5,20 @@ import java.util.List;
 import proglog.course.Client;
 import proglog.course.ClientConfig;
 
-/// Appends at the leader of a cluster. Not thread-safe. The lesson is `ch09-loadbalance/README.md`.
+/// Sends appends to a cluster's leader. Not thread-safe. The lesson is
+/// `ch09-loadbalance/README.md`.
 public final class ClusterClient implements Client {
 
-    /// Keep `config`. No server need be running yet.
+    /// Store `config`. The servers may not be running yet.
     public ClusterClient(ClientConfig config) {
         throw new UnsupportedOperationException("stage find-leader");
     }
 
-    /// Stage find-leader: find the leader with `GetServers`, remember it, and call its `Produce`.
+    /// Stage find-leader: find the leader with `GetServers`, cache it, and call its `Produce`.
     ///
     /// Stage follow-leader: when that fails, find the leader again and retry the call.
     ///
-    /// Stage retries: give the append a producer id and a sequence, the same in every attempt.
+    /// Stage retries: give the append a producer id and a sequence number, the same in every retry.
     @Override
     public long append(List<byte[]> values) throws IOException, InterruptedException {
         throw new UnsupportedOperationException("stage find-leader");

@@ -3,8 +3,8 @@ package mylog.client;
 import io.grpc.NameResolver;
 import proglog.course.client.ResolverConfig;
 
-/// Tells a channel the servers of a cluster and their leader. gRPC calls it in its synchronization
-/// context only. The lesson is `ch09-loadbalance/full-road/README.md`.
+/// Tells a gRPC channel which servers a cluster has, and which of them is the leader. gRPC calls it
+/// in its synchronization context only. The lesson is `ch09-loadbalance/full-road/README.md`.
 public final class ClusterResolver extends NameResolver {
 
     public ClusterResolver(ResolverConfig config, Args args) {
@@ -17,8 +17,7 @@ public final class ClusterResolver extends NameResolver {
         return "localhost";
     }
 
-    /// Stage resolver: ask the seeds once, without blocking. Stage refresh: ask all servers, again
-    /// and again.
+    /// Stage resolver: ask the seeds once, without blocking. Stage refresh: poll all servers.
     @Override
     public void start(Listener2 listener) {
         throw new UnsupportedOperationException("stage resolver");

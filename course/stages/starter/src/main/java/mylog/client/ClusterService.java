@@ -4,10 +4,11 @@ import mylog.consensus.ReplicatedLog;
 import mylog.grpc.LogService;
 import proglog.consensus.Consensus;
 
-/// The service of one node of a cluster. Thread-safe. The lesson is `ch09-loadbalance/README.md`.
+/// The gRPC service of one node of a cluster. Thread-safe. The lesson is
+/// `ch09-loadbalance/README.md`.
 public final class ClusterService extends LogService {
 
-    /// @param raft the Raft below `log`
+    /// @param raft the Raft that `log` appends through
     public ClusterService(Consensus<Long> raft, ReplicatedLog log) {
         super(log);
         throw new UnsupportedOperationException("stage find-leader");

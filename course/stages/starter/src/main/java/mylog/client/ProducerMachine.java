@@ -6,10 +6,10 @@ import java.io.OutputStream;
 import proglog.Bytes;
 import proglog.consensus.StateMachine;
 
-/// Stands between Raft and another machine. Not thread-safe.
+/// A state machine that wraps another one. Not thread-safe.
 ///
-/// As given, it passes everything on, and stages find-leader and follow-leader leave it so. In
-/// stage retries it learns to pass each append on only once.
+/// It only delegates until stage retries. There you make it deduplicate appends, so that a retried
+/// append reaches `inner` only once.
 public final class ProducerMachine implements StateMachine<Long> {
 
     private final StateMachine<Long> inner;

@@ -3,8 +3,9 @@ package mylog.client;
 import io.grpc.LoadBalancer;
 import io.grpc.Status;
 
-/// Keeps a subchannel to each server, and gives gRPC the pickers. gRPC calls it in its
-/// synchronization context only. The lesson is `ch09-loadbalance/full-road/README.md`.
+/// Keeps a subchannel to each server, and gives gRPC the picker that chooses one for each call.
+/// gRPC calls it in its synchronization context only. The lesson is
+/// `ch09-loadbalance/full-road/README.md`.
 public final class RoleBalancer extends LoadBalancer {
 
     public RoleBalancer(Helper helper) {

@@ -11,12 +11,12 @@ import proglog.course.Log;
 /// Appends the values of committed commands to the local log. One thread at a time calls it.
 public final class LogMachine implements StateMachine<Long> {
 
-    /// A machine for `log`, which nothing else appends to. After a restart it has records.
+    /// A state machine that is the only writer of `log`. After a restart, `log` is not empty.
     public LogMachine(Log log) {
         throw new UnsupportedOperationException("stage state-machine");
     }
 
-    /// The command that appends `values`, in a format of your own. Its first byte is from 0 to 127.
+    /// Encodes `values` as a command, in a format of your own whose first byte is from 0 to 127.
     public static Bytes command(List<byte[]> values) {
         throw new UnsupportedOperationException("stage state-machine");
     }
@@ -24,7 +24,7 @@ public final class LogMachine implements StateMachine<Long> {
     /// Appends the values of `command` to the log, and returns the offset of the first. If the log
     /// fails, throw an unchecked exception: it stops the node.
     ///
-    /// After a restart, Raft applies commands again whose values the log has already.
+    /// After a restart, Raft replays commands whose values are already in the log.
     @Override
     public Long apply(long index, Bytes command) {
         throw new UnsupportedOperationException("stage state-machine");
@@ -36,7 +36,8 @@ public final class LogMachine implements StateMachine<Long> {
         throw new UnsupportedOperationException("stage state-machine");
     }
 
-    /// Continues from a snapshot of any node. The log may have fewer records than it, or more.
+    /// Restores a snapshot that any node may have written. The log may have fewer records than the
+    /// snapshot, or more.
     @Override
     public void restore(InputStream source) throws IOException {
         throw new UnsupportedOperationException("stage state-machine");

@@ -23,8 +23,8 @@ public class ReplicatedLog implements Log {
     }
 
     /// Proposes `command` in the current term, waits until this node has applied it, and returns
-    /// the result. Throws Raft's [proglog.LogUnavailableException] if nothing has happened, and a
-    /// [proglog.OutcomeUnknownException] if the command may still be committed.
+    /// the result. Throws Raft's [proglog.LogUnavailableException] if the command had no effect,
+    /// and a [proglog.OutcomeUnknownException] if the command may still be committed.
     public long propose(Bytes command) throws IOException {
         throw new UnsupportedOperationException("stage replicated-log");
     }

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import proglog.course.GossipProtocol;
 
-/// Finds the members of a cluster, and notices their deaths. It begins with heartbeats in stage
-/// `heartbeats` and becomes SWIM in stages `indirect-probes` to `comeback`.
+/// Discovers the members of a cluster, and detects their failures. It begins with heartbeats in
+/// stage `heartbeats` and becomes SWIM in stages `indirect-probes` to `comeback`.
 ///
 /// Use no thread, socket or clock here: count the ticks, and return the packets to send. Their
 /// format is yours.
@@ -17,7 +17,7 @@ public final class Swim implements GossipProtocol {
     /// @param address where the others reach this node
     /// @param seeds addresses at which other members may be, now or later; one may be `address`
     /// @param tag any text, which the others must learn
-    /// @param random the only source of chance to use
+    /// @param random the only source of randomness to use
     public Swim(
             String name,
             InetSocketAddress address,
@@ -27,19 +27,19 @@ public final class Swim implements GossipProtocol {
         throw new UnsupportedOperationException("stage heartbeats");
     }
 
-    /// Counts one tick. Returns the packets that are due, on most ticks none.
+    /// Advances time by one tick. Returns the packets to send, which on most ticks are none.
     @Override
     public List<Packet> tick() {
         throw new UnsupportedOperationException("stage heartbeats");
     }
 
-    /// Reads the bytes that the `Swim` at `from` has sent. Returns the responses, if any.
+    /// Handles a packet from the `Swim` at `from`. Returns the responses, if any.
     @Override
     public List<Packet> receive(InetSocketAddress from, byte[] bytes) {
         throw new UnsupportedOperationException("stage heartbeats");
     }
 
-    /// The tags, by name, of this node and of all members that it does not take for dead.
+    /// The tags, by name, of this node and of all members that it does not consider dead.
     @Override
     public Map<String, String> members() {
         throw new UnsupportedOperationException("stage heartbeats");

@@ -17,13 +17,13 @@ public final class LinearizableLog extends ReplicatedLog {
         throw new UnsupportedOperationException("stage atomix-raft");
     }
 
-    /// Throws a [proglog.LogUnavailableException] if this node cannot know the end.
+    /// Throws a [proglog.LogUnavailableException] if this node cannot confirm where the log ends.
     @Override
     public long end() {
         throw new UnsupportedOperationException("stage atomix-raft");
     }
 
-    /// Throws a [proglog.LogUnavailableException] if this node cannot know whether the record
+    /// Throws a [proglog.LogUnavailableException] if this node cannot confirm whether the record
     /// exists.
     @Override
     public Optional<byte[]> read(long offset) throws IOException {

@@ -9,7 +9,7 @@ import proglog.course.Log;
 /// Serves a log over gRPC. The lesson is `ch04-grpc/README.md`.
 ///
 /// The superclass is generated from `src/main/proto/log.proto`. After stage `schema` it has a
-/// method for each `rpc`, which answers `UNIMPLEMENTED` until this class overrides it.
+/// method for each `rpc`, which responds with `UNIMPLEMENTED` until this class overrides it.
 public class LogService extends LogGrpc.LogImplBase {
 
     private final Log log;
@@ -21,8 +21,7 @@ public class LogService extends LogGrpc.LogImplBase {
     // Stage `calls`: override produce, consume and getOffsets.
     // Stage `streams`: override produceStream and consumeStream.
 
-    /// Make every append through this method: the server of a cluster overrides it, to recognise a
-    /// request that is sent again.
+    /// Route every append through this method: chapter 9 overrides it to deduplicate retries.
     protected long append(List<byte[]> values, ProducerSequence sequence) throws IOException {
         return log.append(values);
     }

@@ -14,7 +14,7 @@ public final class LogHandler implements HttpHandler {
         this.log = log;
     }
 
-    /// Answers one request: `POST /` appends a record, and `GET` reads one. The server calls this
+    /// Handles one request: `POST /` appends a record, and `GET` reads one. The server calls this
     /// method on many threads at once.
     @Override
     public void handle(HttpExchange exchange) throws IOException {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import proglog.course.Log;
 
-/// A log in memory. Stage `list` makes it a list, stage `lock` makes it safe for many threads, and
-/// stage `waiting` lets a reader wait at its end. The lesson is `ch01-http-log/README.md`.
+/// A log in memory. Stage `list` makes it a list, stage `lock` makes it thread-safe, and stage
+/// `waiting` lets a reader wait at its end. The lesson is `ch01-http-log/README.md`.
 public final class MemoryLog implements Log {
 
     /// Adds a copy of each value at the end, and returns the offset of the first.
@@ -27,7 +27,7 @@ public final class MemoryLog implements Log {
         throw new UnsupportedOperationException("stage list");
     }
 
-    /// Waits, without polling, until there is a record at `offset`. Returns false if `timeout`
+    /// Blocks, without polling, until there is a record at `offset`. Returns false if `timeout`
     /// passes first.
     @Override
     public boolean await(long offset, Duration timeout) throws InterruptedException {

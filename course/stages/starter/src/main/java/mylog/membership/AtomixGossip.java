@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import proglog.course.GossipNode;
 
-/// Atomix's SWIM behind the interface of your own (stage `atomix-gossip`). Thread-safe.
+/// Atomix's SWIM behind the same interface as your `Gossip` (stage `atomix-gossip`). Thread-safe.
 public final class AtomixGossip implements GossipNode {
 
     /// Starts an `AtomixCluster` that listens on 127.0.0.1 and `port`.
     ///
     /// @param port 0 for any free port
     /// @param failureTimeout how long a suspect stays a member
-    /// @throws IOException if the port is taken
+    /// @throws IOException if the port is in use
     public static AtomixGossip start(
             String name,
             int port,

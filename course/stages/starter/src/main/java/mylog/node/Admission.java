@@ -3,15 +3,16 @@ package mylog.node;
 import java.util.Map;
 import proglog.consensus.Consensus;
 
-/// Makes voters of the members that gossip has found.
+/// Adds the members that gossip has discovered to Raft's voters.
 public final class Admission {
 
     private Admission() {}
 
-    /// One round: if this node leads, it adds each member that is no voter yet, and waits for that.
+    /// Runs one round: if this node is the leader, it adds each member that is not a voter yet, and
+    /// waits for the change.
     ///
-    /// @param members the tags of the living members by name; a tag is the Raft address, a space,
-    ///   and the address for clients
+    /// @param members the tags of the live members by name; a tag is the Raft address, a space, and
+    ///   the address for clients
     public static void admit(Consensus<?> raft, Map<String, String> members)
             throws InterruptedException {
         throw new UnsupportedOperationException("stage three-nodes");

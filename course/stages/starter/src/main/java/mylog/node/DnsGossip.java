@@ -9,12 +9,12 @@ import proglog.course.GossipNode;
 import proglog.course.GossipProtocol;
 import proglog.course.node.Dns;
 
-/// Your `Swim` for nodes that are known by name. For one thread only.
+/// Your `Swim` for nodes that are known by their DNS names. Not thread-safe.
 public final class DnsGossip implements GossipProtocol {
 
     /// Runs a new `DnsGossip` at `listen`, with `UdpGossip.start`.
     ///
-    /// @param seeds names of nodes, which may have no address yet; one may be `name`
+    /// @param seeds names of nodes, which may not resolve yet; one may be `name`
     public static GossipNode start(
             String name, InetSocketAddress listen, List<String> seeds, String tag, Dns dns)
             throws IOException {

@@ -14,7 +14,7 @@ public final class Founding {
         throw new UnsupportedOperationException("stage empty-disks");
     }
 
-    /// One round on the leader: removes the voters that have said that their disks are `empty`.
+    /// Runs one round on the leader: removes the voters in `empty`, which report an empty disk.
     public static void forget(Consensus<?> raft, Set<String> empty) throws InterruptedException {
         throw new UnsupportedOperationException("stage empty-disks");
     }

@@ -10,7 +10,7 @@ public final class Node implements RunningNode {
 
     /// Stage node: open the log, and start a [Replica] on it.
     ///
-    /// Stage three-nodes: also find the other nodes, and see to it that they become voters.
+    /// Stage three-nodes: also discover the other nodes, and add them as voters.
     public static Node start(NodeConfig config) throws IOException {
         throw new UnsupportedOperationException("stage node");
     }

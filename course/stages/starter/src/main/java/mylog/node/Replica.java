@@ -12,13 +12,14 @@ import proglog.course.RunningNode;
 /// Thread-safe.
 public final class Replica implements RunningNode {
 
-    /// Starts Raft on `log`, and then a server of `builder`. If that fails, it closes `log`, too.
+    /// Starts Raft on `log`, and then a gRPC server built from `builder`. If that fails, it closes
+    /// `log`, too.
     public static Replica start(NodeConfig config, ServerBuilder<?> builder, Log log)
             throws IOException {
         throw new UnsupportedOperationException("stage node");
     }
 
-    /// The Raft that `start` has started.
+    /// The Raft instance that `start` created.
     public Consensus<Long> raft() {
         throw new UnsupportedOperationException("stage node");
     }
@@ -31,7 +32,8 @@ public final class Replica implements RunningNode {
 
     /// Stage node: stop all three parts.
     ///
-    /// Stage failover: hand over leadership first, and let accepted calls finish.
+    /// Stage failover: shut down gracefully. Transfer leadership first, and let the calls in flight
+    /// finish.
     @Override
     public void close() throws IOException {
         throw new UnsupportedOperationException("stage node");

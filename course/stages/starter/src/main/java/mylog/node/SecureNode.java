@@ -7,7 +7,7 @@ import proglog.course.NodeConfig;
 import proglog.course.node.PodConfig;
 import proglog.course.node.ProbedNode;
 
-/// A [Replica] for a network: with TLS, an ACL, telemetry and probes. Thread-safe.
+/// A [Replica] with TLS, an ACL, telemetry and health probes. Thread-safe.
 public final class SecureNode implements ProbedNode {
 
     public static SecureNode start(NodeConfig config, PodConfig pod) throws IOException {

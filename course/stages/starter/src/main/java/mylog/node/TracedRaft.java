@@ -7,15 +7,16 @@ import proglog.consensus.Consensus;
 import proglog.course.ForwardingRaft;
 import proglog.course.NodeConfig;
 
-/// A Raft whose commands carry the trace of their proposer to every node. Thread-safe.
+/// Wraps a Raft, so that each command carries its proposer's trace context to every node.
+/// Thread-safe.
 public final class TracedRaft extends ForwardingRaft<Long> {
 
     private TracedRaft(Consensus<Long> raft) {
         super(raft);
     }
 
-    /// An engine that starts `engine` below a tracing machine, and returns a `TracedRaft` around
-    /// it.
+    /// Wraps `engine` with tracing. The returned engine wraps the state machine in one that traces
+    /// `apply`, starts `engine` with it, and wraps the resulting Raft in a `TracedRaft`.
     public static NodeConfig.Engine around(NodeConfig.Engine engine, OpenTelemetry telemetry) {
         throw new UnsupportedOperationException("stage cluster-trace");
     }

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /// `ch06-observability/README.md`.
 public final class CallLogger implements ServerInterceptor {
 
-    /// @param out takes a whole line, without a line break; thread-safe
+    /// @param out receives one whole line at a time, without a line break; it is thread-safe
     public CallLogger(Consumer<String> out, InstantSource clock) {
         throw new UnsupportedOperationException("stage server-log");
     }

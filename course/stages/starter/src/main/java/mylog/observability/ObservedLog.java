@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Optional;
 import proglog.course.Log;
 
-/// Behaves as another log does, and counts, times and traces it. Thread-safe. The lesson is
+/// Wraps another log, and adds metrics and traces to its calls. Thread-safe. The lesson is
 /// `ch06-observability/README.md`.
 public final class ObservedLog implements Log {
 
-    /// Keep `log`, and make the instruments from `telemetry`.
+    /// Store `log`, and create the instruments from `telemetry`.
     public ObservedLog(Log log, OpenTelemetry telemetry) {
         throw new UnsupportedOperationException("stage counters");
     }
 
     /// Stage `counters`: count in `mylog.records` or `mylog.failures`, with `operation` = `append`.
     ///
-    /// Stage `histograms`: record the seconds that it takes in `mylog.append.duration`.
+    /// Stage `histograms`: record its duration, in seconds, in `mylog.append.duration`.
     ///
     /// Stage `traces`: run it in a span called `append`.
     @Override

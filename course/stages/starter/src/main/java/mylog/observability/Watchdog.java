@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import proglog.course.Log;
 import proglog.course.observability.MonitoredLog;
 
-/// Stage `watchdog`: behaves as another log does, and knows whether its appends work. Thread-safe.
+/// Stage `watchdog`: wraps another log, and reports whether its appends are healthy. Thread-safe.
 /// The lesson is `ch06-observability/README.md`.
 public final class Watchdog implements MonitoredLog {
 

@@ -5,18 +5,18 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
-/// Stage `acl`: passes a call on if a line of the list allows it, and denies every other call. The
-/// lesson is `ch05-security/README.md`.
+/// Stage `acl`: lets a call through if a line of the ACL allows it, and denies every other call.
+/// The lesson is `ch05-security/README.md`.
 public final class AccessList implements ServerInterceptor {
 
-    /// Reads lines such as `root produce consume`: a name, and its actions.
+    /// Parses lines such as `root produce consume`: a name, and its actions.
     ///
     /// @throws IllegalArgumentException if an action is unknown; the message names it
     public static AccessList parse(String text) {
         throw new UnsupportedOperationException("stage acl");
     }
 
-    /// gRPC calls this at the start of every call, also of a stream. Either return
+    /// gRPC calls this at the start of every call, including streaming calls. Either return
     /// `next.startCall(call, headers)`, or close the call as `UNAUTHENTICATED` or
     /// `PERMISSION_DENIED`.
     @Override

@@ -5,13 +5,13 @@ import io.grpc.ServerCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// gRPC's credentials, from a directory that `./proglog certs` has filled. The lesson is
+/// Loads gRPC's credentials from the files that `./proglog certs` writes. The lesson is
 /// `ch05-security/README.md`.
 public final class Tls {
 
     private Tls() {}
 
-    /// Stage `tls`: the server shows `server.pem`, whose private key is `server-key.pem`.
+    /// Stage `tls`: the server presents `server.pem`, whose private key is `server-key.pem`.
     ///
     /// Stage `mutual-tls`: it also requires a client certificate that `ca.pem` has signed.
     public static ServerCredentials forServer(Path certs) throws IOException {
@@ -20,7 +20,7 @@ public final class Tls {
 
     /// Stage `tls`: the client accepts only a server whose certificate `ca.pem` has signed.
     ///
-    /// Stage `mutual-tls`: it also shows `<name>.pem`, whose private key is `<name>-key.pem`.
+    /// Stage `mutual-tls`: it also presents `<name>.pem`, whose private key is `<name>-key.pem`.
     public static ChannelCredentials forClient(Path certs, String name) throws IOException {
         throw new UnsupportedOperationException("stage tls");
     }

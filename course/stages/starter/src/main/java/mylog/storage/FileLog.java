@@ -10,7 +10,7 @@ import proglog.course.Log;
 /// A log in files. You write it in the stages of `ch03-storage/README.md`. The file format is
 /// yours, and you may add any class.
 ///
-/// Reach files only through `folder.resolve(name)`, `Files` and `FileChannel`: in the checks,
+/// Access files only through `folder.resolve(name)`, `Files` and `FileChannel`: in the checks,
 /// `folder` is on a simulated disk.
 public final class FileLog implements Log {
 
@@ -38,7 +38,7 @@ public final class FileLog implements Log {
         throw new UnsupportedOperationException("stage file");
     }
 
-    /// Waits until the record at `offset` can be read, as in chapter 1.
+    /// Blocks until the record at `offset` can be read, as in chapter 1.
     @Override
     public boolean await(long offset, Duration timeout) throws InterruptedException {
         throw new UnsupportedOperationException("stage file");
