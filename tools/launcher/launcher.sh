@@ -1,20 +1,21 @@
 # shellcheck shell=sh
-# What the scripts for sh must do before there is a JVM: find a Java, and start the launcher with it. They read this file after
+# What the shell scripts must do before there is a JVM: find a Java, and start the launcher with it. They source this file after
 # they have set
-#   root      their folder
+#   root      their directory
 #   program   how they are called, for messages
-#   need      what they need, and tool, a program by which it is known: a JDK 25 has javac
+#   need      what they need, for messages: JDK 25
+#   tool      the executable that such a Java must have: javac
 
-# A systemd unit without User= has none, and Maven needs one, too.
+# A systemd unit without User= has no HOME, and Maven needs one, too.
 if [ -z "${HOME:-}" ]; then
     HOME=$({ getent passwd "$(id -u)" | sed 's/:[^:]*$//; s/.*://'; } 2>/dev/null) || true
     export HOME="${HOME:-/}"
 fi
 
-# What can be made or fetched again.
+# The cache: files that can be rebuilt or downloaded again.
 user_cache=${XDG_CACHE_HOME:-$HOME/.cache}/proglog
 
-# Java separates the places of its class path with colons. A folder with one in its name is reached by a link.
+# Java separates class path entries with colons, so a directory with a colon in its path is reached through a symlink.
 case $root in
     *:*)
         link=$user_cache/links/$(printf '%s' "$root" | cksum | tr ' ' -)
@@ -28,7 +29,7 @@ is_java_25() {
     [ -x "$1/bin/$tool" ] && grep -q '^JAVA_VERSION="25[".]' "$1/release" 2>/dev/null
 }
 
-# PROGLOG_JDKS, folders with a colon between them, replaces the usual ones.
+# PROGLOG_JDKS, a colon-separated list of directories, replaces the usual ones.
 java_folders() {
     printf '%s\n' "${JAVA_HOME:-}" "${JAVA25_HOME:-}" "${JAVA_HOME_25_X64:-}" "${JAVA_HOME_25_ARM64:-}" "${JAVA_HOME_25_arm64:-}"
     if [ -n "${PROGLOG_JDKS+set}" ]; then
@@ -84,7 +85,7 @@ sha256() {
     if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi <"$1" | cut -d ' ' -f 1
 }
 
-# Fetches the JDK, from PROGLOG_JDK_URL if it is set: a folder with the same archive, or that archive.
+# Fetches the JDK, from PROGLOG_JDK_URL if it is set: a directory with the same archive, or that archive.
 fetch_jdk() {
     published=$(published_jdk) || { echo "proglog: there is no JDK to fetch for $(uname -sm)" >&2 && return 1; }
     archive=OpenJDK25U-jdk_${published% *}_hotspot_$(printf '%s' "$release" | tr + _).tar.gz
@@ -109,7 +110,7 @@ fetch_jdk() {
     [ -z "$problem" ] || { echo "proglog: $problem" >&2 && return 1; }
 }
 
-# A terminal is asked; elsewhere PROGLOG_FETCH_JDK=yes permits it.
+# Prompts on a terminal; elsewhere PROGLOG_FETCH_JDK=yes permits it.
 may_fetch_jdk() {
     answer=${PROGLOG_FETCH_JDK:-no}
     if [ -z "${PROGLOG_FETCH_JDK:-}" ] && [ -t 0 ] && [ -t 2 ] && published_jdk >/dev/null; then
@@ -119,7 +120,7 @@ may_fetch_jdk() {
     case $answer in '' | [Yy]*) ;; *) return 1 ;; esac
 }
 
-# Finds a Java, fetches one, or ends with what to do.
+# Finds a Java, fetches one, or exits with instructions.
 choose_java() {
     ! is_java_25 "${JAVA_HOME:-}" || return 0
     JAVA_HOME=$(find_java)
@@ -147,7 +148,7 @@ need_java() {
     [ ! -t 1 ] || PROGLOG_TERMINALS=1
     [ ! -t 2 ] || PROGLOG_TERMINALS=${PROGLOG_TERMINALS}2
     export JAVA_HOME PROGLOG_TERMINALS PROGLOG_HOME="$root"
-    # Where no language is set, or one that is not installed, Java finds no file whose name has a letter beyond ASCII.
+    # If the locale is unset or not installed, Java cannot open files with non-ASCII names.
     case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
         C | POSIX) language= ;;
         *) language=$(locale charmap 2>/dev/null) || language=unknown ;;
@@ -159,7 +160,7 @@ need_java() {
 
 plan_to= heap=
 
-# boot [arguments]: the program $name of a checkout, in the place of this shell. At its first use, Java runs Boot as a source.
+# boot [arguments]: execs the program $name of a checkout. At its first use, Boot runs in Java's source-file mode.
 boot() {
     if [ -f "$classes/up-to-date" ]; then
         set -- -cp "$classes" proglog.launcher.Boot "$name" "$@"
@@ -169,8 +170,8 @@ boot() {
     exec "$JAVA_HOME/bin/java" "@$flags" ${heap:+"$heap"} ${plan_to:+"$plan_to"} "$@"
 }
 
-# follow_plan <function> [arguments]: the function starts the launcher, whose class Plan writes commands for this shell to the
-# descriptor 3. The user's options for Java are meant for the program that those commands start.
+# follow_plan <function> [arguments]: the function starts the launcher, whose class Plan writes commands for this shell to
+# file descriptor 3. They end in an exec of the program, and only that program gets the user's Java options.
 follow_plan() {
     launcher=$1
     shift

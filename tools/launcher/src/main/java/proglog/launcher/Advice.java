@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 final class Advice {
 
     private static final Pattern UNTRUSTED = Pattern.compile("PKIX path");
-    private static final Pattern UNREACHED =
+    private static final Pattern UNREACHABLE =
             Pattern.compile("Could not transfer|failed to transfer|UnknownHost|offline mode");
     private static final Pattern HELD =
             Pattern.compile("used by another process|user-mapped section|AccessDeniedException");
@@ -16,7 +16,7 @@ final class Advice {
 
     /// The advice for Maven's `errors`, if they are of a known kind.
     static Optional<String> on(String errors, Machine machine) {
-        if (UNTRUSTED.matcher(errors).find() || UNREACHED.matcher(errors).find()) {
+        if (UNTRUSTED.matcher(errors).find() || UNREACHABLE.matcher(errors).find()) {
             return Optional.of(onDownload(errors, machine));
         }
         return HELD.matcher(errors).find()
@@ -27,7 +27,7 @@ final class Advice {
                 : Optional.empty();
     }
 
-    /// The way around a download that has failed with `error`.
+    /// The workaround for a download that has failed with `error`.
     static String onDownload(String error, Machine machine) {
         return UNTRUSTED.matcher(error).find()
                 ? "Java does not trust that server's certificate. Name your company's trust store:"

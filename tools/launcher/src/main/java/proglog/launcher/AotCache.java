@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// What a node and a command of chapter 10 need, parsed and linked already: Java's ahead-of-time
-/// cache. A command takes two thirds of the time with it. It is optional, and valid only for jars
-/// in the same order and with the same modification times.
+/// Java's ahead-of-time cache, which has the parsed and linked classes of a node and of chapter
+/// 10's commands. A command takes two thirds of the time with it. It is optional, and valid only
+/// for jars in the same order and with the same modification times.
 ///
 /// @param acl the directory of the default ACL
 record AotCache(Jvm jvm, Path acl, Path file) {
@@ -16,10 +16,10 @@ record AotCache(Jvm jvm, Path acl, Path file) {
     /// No warning if the cache does not match.
     static final String QUIET = "-Xlog:aot=off,cds=off:stderr";
 
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(5);
 
-    /// Makes the cache for `command`, unless the machine is one of CI, which builds only once. A
-    /// node is started, used and stopped. That the cache cannot be made is no failure.
+    /// Creates the cache for `command`, except on CI, which builds only once. A training run
+    /// starts, uses and stops a node. The command still runs if that fails.
     void make(String classPath, String command) {
         Machine machine = jvm.machine();
         if (machine.variable("CI").isPresent()) {
@@ -45,12 +45,12 @@ record AotCache(Jvm jvm, Path acl, Path file) {
     // Classes are linked only when they are used, because a command needs a fifth of a node's.
     private void train(String classPath) throws IOException, InterruptedException {
         Path folder = Files.createDirectories(file.resolveSibling(""));
-        Path draft = Path.of(file + ".new");
+        Path temp = Path.of(file + ".new");
         Process training =
                 jvm.plan()
                         .with("PROGLOG_ACL", acl.toString())
                         .and(List.of("-Xmx512m", "-XX:-AOTClassLinking"))
-                        .and(List.of("-XX:AOTCacheOutput=" + draft, "-cp", classPath))
+                        .and(List.of("-XX:AOTCacheOutput=" + temp, "-cp", classPath))
                         .and(List.of("proglog.cli.Rehearsal"))
                         .in(folder)
                         .builder(jvm.machine())
@@ -58,10 +58,10 @@ record AotCache(Jvm jvm, Path acl, Path file) {
                         .redirectOutput(folder.resolve("aot-training.log").toFile())
                         .start();
         training.getOutputStream().close();
-        if (!training.waitFor(LONGEST)) {
+        if (!training.waitFor(TRAINING_TIMEOUT)) {
             training.destroyForcibly();
         } else if (training.exitValue() == 0) {
-            HeldFiles.rename(draft, file);
+            HeldFiles.rename(temp, file);
         }
     }
 }

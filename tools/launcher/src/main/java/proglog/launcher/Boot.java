@@ -14,14 +14,15 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
-/// Runs `proglog` or `learn` of a checkout, and compiles that program first if its sources are new.
+/// Runs `proglog` or `learn` of a checkout, and compiles that program first if its sources have
+/// changed.
 ///
-/// At a program's first use, the script has Java run this file as a source.
+/// At a program's first use, the script runs this file in Java's source-file mode.
 final class Boot {
 
     private static final String LAUNCHER = "tools/launcher/src/main/java";
     private static final String WORKBOOK = "course/workbook/src/main/java";
-    private static final String STAMP = "up-to-date"; // as of its time; the scripts look for it
+    private static final String STAMP = "up-to-date"; // its mtime counts; the scripts test for it
     private static final int NOT_BUILT = 4;
 
     private final Path root;
@@ -101,40 +102,41 @@ final class Boot {
         System.exit(NOT_BUILT);
     }
 
-    // Compiled aside and moved file by file, so that a command beside this one misses no class.
+    // The classes are compiled into a temporary directory and moved one by one, so that a
+    // concurrent command misses none.
     private boolean compile() throws IOException {
         Files.createDirectories(classes);
-        Path draft = Files.createDirectory(HeldFiles.draftOf(classes));
-        Path stamp = Files.createFile(draft.resolve(STAMP));
-        // A source from the future, after a copy or a step of the clock, is compiled only once.
+        Path temp = Files.createDirectory(HeldFiles.tempPathBeside(classes));
+        Path stamp = Files.createFile(temp.resolve(STAMP));
+        // A source with a future mtime, after a copy or a clock jump, is compiled only once.
         long begin = stamp.toFile().lastModified();
         for (String folder : sources) {
             begin = Math.max(begin, newest(root.resolve(folder).toFile()));
         }
         Files.setLastModifiedTime(stamp, FileTime.fromMillis(begin));
         try {
-            if (!javac(draft)) {
+            if (!javac(temp)) {
                 return false;
             }
-            install(draft);
+            install(temp);
             HeldFiles.rename(stamp, classes.resolve(STAMP));
             return true;
         } finally {
-            HeldFiles.deleteTree(draft);
+            HeldFiles.deleteTree(temp);
         }
     }
 
-    private void install(Path draft) throws IOException {
-        try (Stream<Path> files = Files.walk(draft)) {
+    private void install(Path temp) throws IOException {
+        try (Stream<Path> files = Files.walk(temp)) {
             for (Path file : files.filter(one -> one.toString().endsWith(".class")).toList()) {
-                Path place = classes.resolve(draft.relativize(file));
+                Path place = classes.resolve(temp.relativize(file));
                 Files.createDirectories(place.resolveSibling(""));
                 HeldFiles.rename(file, place);
             }
         }
     }
 
-    private boolean javac(Path draft) {
+    private boolean javac(Path temp) {
         List<String> folders = sources.stream().map(one -> root.resolve(one).toString()).toList();
         return ToolProvider.findFirst("javac")
                         .orElseThrow()
@@ -145,9 +147,9 @@ final class Boot {
                                 "-proc:none",
                                 "-XDstringConcat=inline", // the default takes 20 ms to link
                                 "-d",
-                                draft.toString(),
+                                temp.toString(),
                                 "-cp",
-                                draft.toString(),
+                                temp.toString(),
                                 "-sourcepath",
                                 String.join(File.pathSeparator, folders),
                                 root.resolve(LAUNCHER, "proglog/launcher/Boot.java").toString(),

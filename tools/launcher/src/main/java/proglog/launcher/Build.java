@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Builds what a command of `proglog` needs, and shows how far the build is. Immutable.
+/// Builds what a command of `proglog` needs, and shows the build's progress. Immutable.
 record Build(Machine machine, Checkout checkout) {
 
-    /// Builds `modules` unless they are built.
+    /// Builds `modules` unless they are up to date.
     ///
     /// @param sources [Checkout#MAIN] or [Checkout#WITH_TESTS]
     void ensure(List<String> modules, String sources) {
@@ -24,7 +24,7 @@ record Build(Machine machine, Checkout checkout) {
         }
     }
 
-    /// Builds `modules` in any case.
+    /// Builds `modules` unconditionally.
     ///
     /// @param isAnalysed whether Error Prone runs, which takes most of a build's time
     void run(List<String> modules, String sources, boolean isAnalysed) {
@@ -52,7 +52,7 @@ record Build(Machine machine, Checkout checkout) {
     private void show(Maven.Progress progress) {
         if (machine.isTerminal(2)) {
             machine.err().print(Maven.CLEAR_LINE + "building " + progress + " ...");
-        } else if (machine.isWindows()) { // where no script tells of a terminal
+        } else if (machine.isWindows()) { // where the script cannot detect a terminal
             machine.err().println("  " + progress);
         }
     }

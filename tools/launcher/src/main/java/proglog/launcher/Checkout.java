@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The project's sources, and which of them Maven has built. Immutable, but for the files.
+/// The project's sources, and which of them Maven has built. Immutable, although the files may
+/// change.
 ///
 /// A module is named by its directory, with `/` on every system. Maven leaves the file
 /// `target/built` in a module, dated when that build began.
@@ -42,7 +43,7 @@ public record Checkout(Path root) {
         return new File(root.toFile(), module + "/target/built").exists();
     }
 
-    /// Whether each of `modules` is newer than all that it can have been made of.
+    /// Whether each of `modules` is newer than all of its possible inputs.
     ///
     /// @param sources [#MAIN] or [#WITH_TESTS]
     boolean areBuilt(List<String> modules, String sources) {
@@ -149,7 +150,7 @@ public record Checkout(Path root) {
 
     /// The jar of `module` and those of its libraries; none if classes were compiled after the last
     /// packaging. Maven does not touch a jar whose bytes would be the same, but each packaging
-    /// makes the directory `lib` anew.
+    /// recreates the directory `lib`.
     List<String> jars(String module) {
         Path target = root.resolve(module).resolve("target");
         List<String> jars = new ArrayList<>();

@@ -20,7 +20,7 @@ record Commands(Machine machine, Checkout checkout) {
     private static final List<String> WITHOUT_OWN_HELP =
             List.of("run", "example", "bench", "docs", "book", "install");
 
-    /// The program that `words` ask for; none if the work is done.
+    /// The program to start for the arguments `words`; empty if the work is done.
     Optional<Plan> plan(List<String> words) {
         List<String> rest = words.subList(1, words.size());
         String second = rest.isEmpty() ? "" : rest.getFirst();
@@ -74,7 +74,7 @@ record Commands(Machine machine, Checkout checkout) {
                     "topics",
                     "group" ->
                     commandLine(words);
-            // These are no commands: chapter 10 says what takes their place.
+            // These are not commands: chapter 10 suggests the right one.
             case "acls", "cluster", "brokers" -> commandLine(words);
             case "produce", "consume", "offsets", "health" ->
                     isForChapter10(words)
@@ -99,7 +99,7 @@ record Commands(Machine machine, Checkout checkout) {
         };
     }
 
-    // Chapter 5's client is sooner built. It serves a call about one server, and that call's
+    // Chapter 5's client builds faster. It handles a command for one server, and that command's
     // --help, until chapter 10 is built.
     private boolean isForChapter10(List<String> words) {
         for (String word : words) {
@@ -125,13 +125,13 @@ record Commands(Machine machine, Checkout checkout) {
 
     private Plan start(Program program, List<String> arguments) {
         new Build(machine, checkout).ensure(List.of(program.module()), Checkout.MAIN);
-        return jvm().unlessSet(
+        return jvm().withDefault(
                         jvm().plan(), "PROGLOG_ACL", root().resolve("ch05-security/acl").toString())
                 .and(List.of("-cp", classes(program.module()), program.mainClass()))
                 .and(arguments);
     }
 
-    // PROGLOG_MINE has the classes of a reader of the course, which take the place of ours.
+    // PROGLOG_MINE has the classes of a reader of the course, which override ours.
     private String classes(String module) {
         Optional<String> mine = machine.variable("PROGLOG_MINE");
         return (mine.isPresent() ? mine.get() + File.pathSeparator : "")
@@ -197,7 +197,7 @@ record Commands(Machine machine, Checkout checkout) {
 
     private Plan book(String word) {
         if (!machine.has("node") || !machine.has("npm")) {
-            throw LaunchException.lacking(
+            throw LaunchException.missingPrerequisite(
                     "the book is made by Node: install version 18 or newer, with npm (apt install"
                             + " nodejs npm), then try again");
         }
@@ -208,7 +208,7 @@ record Commands(Machine machine, Checkout checkout) {
                 .and(word.isEmpty() ? List.of() : List.of("--serve"));
     }
 
-    // Unlike that of chapter 5, it knows topics.
+    // Unlike chapter 5's ACL, this one has rules for topics.
     private Path acl() {
         return root().resolve("broker/topics/acl");
     }

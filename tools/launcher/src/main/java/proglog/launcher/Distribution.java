@@ -47,7 +47,7 @@ record Distribution(Machine machine, Path root) {
         Optional<Path> made = cache.toFile().exists() ? Optional.of(cache) : Optional.empty();
         Plan plan = jvm.commandLine(classPath, made, root.resolve("acl"), words);
         Path cluster = machine.userFolder("XDG_DATA_HOME", ".local/share").resolve("cluster");
-        return Optional.of(jvm.unlessSet(plan, "PROGLOG_CLUSTER_DIR", cluster.toString()));
+        return Optional.of(jvm.withDefault(plan, "PROGLOG_CLUSTER_DIR", cluster.toString()));
     }
 
     // The cache of this version and this Java: in lib, or in the user's cache if lib is read-only.

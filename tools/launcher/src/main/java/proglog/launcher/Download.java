@@ -19,13 +19,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import proglog.launcher.MavenSettings.Login;
 
-/// One file of a Maven repository, and the way to it through a company's network. Immutable.
+/// The download of one file from a Maven repository, through the user's proxy and logins.
+/// Immutable.
 ///
 /// @param server the repository's id in the settings, if they name it
 record Download(Machine machine, MavenSettings settings, URI address, Optional<String> server) {
 
-    private static final int SILENCE_MILLIS = 60_000;
-    private static final int MOST_BYTES = 100 << 20;
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int MAX_BYTES = 100 << 20;
 
     // Trust stores and proxies, as users give them to Maven's JVM.
     private static final Pattern PROPERTY =
@@ -41,21 +42,21 @@ record Download(Machine machine, MavenSettings settings, URI address, Optional<S
     }
 
     byte[] bytes() {
-        takeProperties();
+        applySystemProperties();
         try {
             URLConnection connection = connect();
             if (connection instanceof HttpURLConnection http && http.getResponseCode() != 200) {
-                throw failure(refusal(http.getResponseCode()));
+                throw failure(rejection(http.getResponseCode()));
             }
             try (InputStream body = connection.getInputStream()) {
-                return body.readNBytes(MOST_BYTES);
+                return body.readNBytes(MAX_BYTES);
             }
         } catch (IOException | IllegalArgumentException e) {
             throw failure(e.toString());
         }
     }
 
-    private static String refusal(int status) {
+    private static String rejection(int status) {
         return switch (status) {
             case 401, 403 ->
                     ("the server refuses the login (%s). A password that is encrypted in the"
@@ -66,7 +67,7 @@ record Download(Machine machine, MavenSettings settings, URI address, Optional<S
         };
     }
 
-    /// Names the address, the reason, and the ways around it.
+    /// Names the address, the reason, and the workarounds.
     LaunchException failure(String reason) {
         String through =
                 proxy().map(one -> " through %s:%s".formatted(one.host(), one.port())).orElse("");
@@ -75,7 +76,7 @@ record Download(Machine machine, MavenSettings settings, URI address, Optional<S
                         .formatted(shown(), through, reason, Advice.onDownload(reason, machine)));
     }
 
-    private void takeProperties() {
+    private void applySystemProperties() {
         // By default, Java sends no password to a proxy for https. Maven does.
         System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
         for (String variable :
@@ -100,8 +101,8 @@ record Download(Machine machine, MavenSettings settings, URI address, Optional<S
                                                 Proxy.Type.HTTP,
                                                 new InetSocketAddress(
                                                         proxy.get().host(), proxy.get().port())));
-        connection.setConnectTimeout(SILENCE_MILLIS);
-        connection.setReadTimeout(SILENCE_MILLIS);
+        connection.setConnectTimeout(TIMEOUT_MILLIS);
+        connection.setReadTimeout(TIMEOUT_MILLIS);
         server.ifPresent(id -> settings.headers(id).forEach(connection::setRequestProperty));
         if (connection instanceof HttpURLConnection http) {
             http.setAuthenticator(
@@ -121,7 +122,7 @@ record Download(Machine machine, MavenSettings settings, URI address, Optional<S
                 .or(() -> loginIn(address));
     }
 
-    // That of the settings, or else that of the variables which curl and wget read.
+    // The proxy from the settings, or else from the environment variables that curl and wget read.
     private Optional<MavenSettings.Proxy> proxy() {
         if (address.getHost() == null) { // a directory
             return Optional.empty();

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /// editor, or a second command. Windows rejects the call meanwhile, so it is retried.
 public final class HeldFiles {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
-    /// The system has rejected a change of a file until patience was at an end.
+    /// The system has rejected every retry of a file operation until the timeout.
     public static final class StillHeldException extends IOException {
 
         StillHeldException(Path file, FileSystemException cause) {
@@ -28,8 +28,8 @@ public final class HeldFiles {
         }
     }
 
-    interface Change {
-        void make() throws IOException;
+    interface Operation {
+        void run() throws IOException;
     }
 
     private HeldFiles() {}
@@ -43,19 +43,19 @@ public final class HeldFiles {
     }
 
     /// An unused name beside `file`. The JDK's temporary names need a `SecureRandom`, which on
-    /// Windows first asks every network interface.
-    static Path draftOf(Path file) {
+    /// Windows first queries every network interface.
+    static Path tempPathBeside(Path file) {
         return Path.of(file + "." + ProcessHandle.current().pid() + "." + System.nanoTime());
     }
 
     /// Renames atomically, and replaces a file that has that name.
     public static void rename(Path source, Path target) throws IOException {
-        retry(target, PATIENCE, () -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE));
+        retry(target, TIMEOUT, () -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE));
     }
 
     /// Deletes a file, or an empty directory.
     public static void delete(Path file) throws IOException {
-        retry(file, PATIENCE, () -> Files.delete(file));
+        retry(file, TIMEOUT, () -> Files.delete(file));
     }
 
     /// Deletes `tree` with all that is in it, if it exists.
@@ -69,10 +69,10 @@ public final class HeldFiles {
         }
     }
 
-    static void retry(Path file, Duration patience, Change change) throws IOException {
-        for (long left = patience.dividedBy(PAUSE); ; left--) {
+    static void retry(Path file, Duration timeout, Operation operation) throws IOException {
+        for (long left = timeout.dividedBy(RETRY_DELAY); ; left--) {
             try {
-                change.make();
+                operation.run();
                 return;
             } catch (FileSystemException e) {
                 if (!mayBeHeld(e)) {
@@ -83,7 +83,7 @@ public final class HeldFiles {
                 }
             }
             try {
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_DELAY);
             } catch (InterruptedException _) {
                 throw LaunchException.interrupted();
             }

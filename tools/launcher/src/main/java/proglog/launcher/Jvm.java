@@ -12,8 +12,8 @@ import java.util.Optional;
 ///   it
 public record Jvm(Machine machine, Path flags) {
 
-    /// Only C2 uses the processor's AES. Any other command is over before C2 would pay.
-    private static final List<String> MOVE_RECORDS =
+    /// Only C2 uses the CPU's AES instructions. Any other command ends before C2 would pay off.
+    private static final List<String> BULK_COMMANDS =
             List.of("produce", "consume", "backup", "serve");
 
     /// The JVM of a program of the checkout in `root`.
@@ -25,7 +25,7 @@ public record Jvm(Machine machine, Path flags) {
         return machine.javaHome().resolve("bin").resolve("java").toString();
     }
 
-    /// `java` with the flags and the variables that this system has.
+    /// `java` with the flags and the environment variables for this system.
     public Plan plan() {
         Plan plan = Plan.of(List.of(java(), "@" + flags));
         if (machine.hasGlibc()) {
@@ -34,14 +34,14 @@ public record Jvm(Machine machine, Path flags) {
             plan =
                     plan.and(List.of("@" + ofLinux))
                             .with("PROGLOG_SYSTEM_FLAGS", ofLinux.toString());
-            plan = unlessSet(plan, "MALLOC_ARENA_MAX", "2");
+            plan = withDefault(plan, "MALLOC_ARENA_MAX", "2");
         }
         // JRaft handles the signal by which Flight Recorder samples threads, and would write files
         // for each sample. Only Linux has a signal 40.
-        return machine.isLinux() ? unlessSet(plan, "_JAVA_SR_SIGNUM", "40") : plan;
+        return machine.isLinux() ? withDefault(plan, "_JAVA_SR_SIGNUM", "40") : plan;
     }
 
-    Plan unlessSet(Plan plan, String variable, String value) {
+    Plan withDefault(Plan plan, String variable, String value) {
         return plan.with(variable, machine.variable(variable).orElse(value));
     }
 
@@ -50,10 +50,10 @@ public record Jvm(Machine machine, Path flags) {
     /// @param cache the [AotCache] of `classPath`, if there is one
     /// @param acl the directory of the default ACL
     Plan commandLine(String classPath, Optional<Path> cache, Path acl, List<String> arguments) {
-        Plan plan = unlessSet(plan(), "PROGLOG_ACL", acl.toString());
+        Plan plan = withDefault(plan(), "PROGLOG_ACL", acl.toString());
         if (arguments.getFirst().equals("dev")) {
             plan = plan.and(List.of("@" + flags.resolveSibling("dev.flags")));
-        } else if (!MOVE_RECORDS.contains(arguments.getFirst())) {
+        } else if (!BULK_COMMANDS.contains(arguments.getFirst())) {
             plan = plan.and(List.of("-XX:TieredStopAtLevel=1"));
         }
         if (cache.isPresent()) {
@@ -82,7 +82,7 @@ public record Jvm(Machine machine, Path flags) {
         return jars;
     }
 
-    /// The text of the file `release`, by which a JDK is known.
+    /// The text of the file `release`, which identifies a JDK.
     String release() {
         return Text.read(machine.javaHome().resolve("release"));
     }

@@ -24,7 +24,7 @@ public final class LaunchException extends RuntimeException {
     }
 
     /// The machine lacks a prerequisite.
-    static LaunchException lacking(String message) {
+    static LaunchException missingPrerequisite(String message) {
         return new LaunchException(3, message);
     }
 
@@ -32,7 +32,7 @@ public final class LaunchException extends RuntimeException {
         return new LaunchException(4, message);
     }
 
-    /// A program that the launcher has run to its end has failed.
+    /// A child process of the launcher has failed.
     static LaunchException failed(int exitCode, String message) {
         return new LaunchException(exitCode, message);
     }

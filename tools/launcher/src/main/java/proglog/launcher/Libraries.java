@@ -86,7 +86,7 @@ record Libraries(Checkout checkout) {
         }
     }
 
-    // With its checksum, whose lack Maven warns of.
+    // Also writes the checksum, because Maven warns if it is missing.
     private static void put(Path file, Path copy) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         Files.write(copy, bytes);

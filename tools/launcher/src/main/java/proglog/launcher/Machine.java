@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What a command finds where it is started. Immutable.
+/// The environment of a command: its operating system, variables and output streams. Immutable.
 ///
 /// @param system the property `os.name`
 /// @param variables the user's environment, and what the script has added to it
@@ -39,7 +39,7 @@ public record Machine(
         return new Machine(System.getProperty("os.name"), variables, System.out, System.err);
     }
 
-    /// The value of a variable; empty, too, if it is set to nothing.
+    /// The value of a variable; empty if it is unset or the empty string.
     Optional<String> variable(String name) {
         String value = variables.get(name);
         return value == null || value.isEmpty() ? Optional.empty() : Optional.of(value);
@@ -53,7 +53,7 @@ public record Machine(
         return system.equals("Linux");
     }
 
-    /// Whether standard output (1) or error (2) is a terminal. Only the script for `sh` can tell.
+    /// Whether standard output (1) or error (2) is a terminal. Only the shell script can tell.
     boolean isTerminal(int output) {
         return variable("PROGLOG_TERMINALS").orElse("").contains(String.valueOf(output));
     }
@@ -67,11 +67,11 @@ public record Machine(
         return Path.of(variable("JAVA_HOME").orElse(System.getProperty("java.home")));
     }
 
-    /// The user's directory of Proglog: below that of the variable `xdg`, or else below `usual` in
-    /// the home directory. On Windows it is below `LOCALAPPDATA`.
-    Path userFolder(String xdg, String usual) {
+    /// Proglog's per-user directory: below the directory in the variable `xdg`, or else below
+    /// `fallback` in the home directory. On Windows it is below `LOCALAPPDATA`.
+    Path userFolder(String xdg, String fallback) {
         String base = variable(isWindows() ? "LOCALAPPDATA" : xdg).orElse("");
-        return (base.isEmpty() ? home().resolve(usual) : Path.of(base)).resolve("proglog");
+        return (base.isEmpty() ? home().resolve(fallback) : Path.of(base)).resolve("proglog");
     }
 
     /// Whether `PATH` has `program`.
@@ -86,7 +86,7 @@ public record Machine(
         return false;
     }
 
-    /// Whether the system's C library is glibc, as far as files tell.
+    /// Whether the system's C library is glibc, judging by its files.
     boolean hasGlibc() {
         return isLinux() && !Files.exists(Path.of("/etc/alpine-release"));
     }

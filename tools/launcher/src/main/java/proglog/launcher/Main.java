@@ -13,7 +13,7 @@ public final class Main {
 
     private Main() {}
 
-    /// Does what the words say, and ends with an exit code.
+    /// Runs the command, and exits with its status.
     ///
     /// @param args what `proglog help` lists
     public static void main(String[] args) {
@@ -23,10 +23,10 @@ public final class Main {
         }
     }
 
-    static int run(Machine machine, List<String> typed) {
+    static int run(Machine machine, List<String> userArgs) {
         try {
-            Optional<Plan> plan = plan(machine, typed.isEmpty() ? List.of("help") : typed);
-            return plan.isPresent() ? plan.get().finish(machine, typed) : 0;
+            Optional<Plan> plan = plan(machine, userArgs.isEmpty() ? List.of("help") : userArgs);
+            return plan.isPresent() ? plan.get().finish(machine, userArgs) : 0;
         } catch (LaunchException failure) {
             machine.err().println("proglog: " + failure.getMessage());
             return failure.exitCode();
@@ -36,7 +36,8 @@ public final class Main {
         }
     }
 
-    /// The program that `words` ask for; none if the launcher has done all the work itself.
+    /// The program to start for the arguments `words`; empty if the launcher has done all the work
+    /// itself.
     static Optional<Plan> plan(Machine machine, List<String> words) {
         Path root = Path.of(machine.variable("PROGLOG_HOME").orElseThrow());
         return root.resolve("pom.xml").toFile().exists()

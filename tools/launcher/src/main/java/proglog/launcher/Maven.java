@@ -63,9 +63,9 @@ public record Maven(Machine machine, Path root, PrintStream out) {
         }
     }
 
-    /// Runs Maven to its end, when no other build runs.
+    /// Takes the build lock, runs Maven, and waits for it to exit.
     ///
-    /// @param failure what it means if Maven fails
+    /// @param failure the start of the error message if Maven fails
     /// @param log gets all that Maven prints
     /// @throws LaunchException with Maven's first errors, and what to do about them
     public void run(List<String> arguments, String failure, Path log, Consumer<Progress> progress) {
@@ -95,11 +95,11 @@ public record Maven(Machine machine, Path root, PrintStream out) {
     private static List<String> follow(Process maven, Path log, Consumer<Progress> progress)
             throws IOException {
         List<String> errors = new ArrayList<>();
-        try (BufferedReader said = maven.inputReader();
-                Writer noted = Files.newBufferedWriter(log, UTF_8)) {
-            for (String line = said.readLine(); line != null; line = said.readLine()) {
-                noted.write(line + "\n");
-                noted.flush();
+        try (BufferedReader output = maven.inputReader();
+                Writer logWriter = Files.newBufferedWriter(log, UTF_8)) {
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                logWriter.write(line + "\n");
+                logWriter.flush();
                 Matcher module = Progress.LINE.matcher(line);
                 if (module.matches()) {
                     progress.accept(

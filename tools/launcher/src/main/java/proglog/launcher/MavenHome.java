@@ -20,7 +20,7 @@ import java.util.zip.ZipInputStream;
 
 /// Downloads the Maven that the wrapper names, through the user's mirror and proxy. Immutable.
 ///
-/// The wrapper itself asks only Maven Central, and needs `unzip` or PowerShell. So Maven is put
+/// The wrapper itself tries only Maven Central, and needs `unzip` or PowerShell. So Maven is put
 /// where the wrapper looks for it: then `./mvnw` works too, in the checkout and in `my-proglog`.
 record MavenHome(Machine machine, Path root) {
 
@@ -94,11 +94,11 @@ record MavenHome(Machine machine, Path root) {
                 .resolve("wrapper/dists", name, hash);
     }
 
-    // The checksum vouches for the names in the archive, which has one directory.
+    // The checksum has been verified, so the archive's paths are trusted. It has one top directory.
     private static void unpack(byte[] archive, Path home) throws IOException {
-        Path draft = Files.createDirectories(HeldFiles.draftOf(home));
+        Path temp = Files.createDirectories(HeldFiles.tempPathBeside(home));
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
-            Path unpacked = draft.resolve("maven");
+            Path unpacked = temp.resolve("maven");
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 String name = entry.getName().substring(entry.getName().indexOf('/') + 1);
                 if (!entry.isDirectory()) {
@@ -116,7 +116,7 @@ record MavenHome(Machine machine, Path root) {
                 throw failure;
             }
         } finally {
-            HeldFiles.deleteTree(draft);
+            HeldFiles.deleteTree(temp);
         }
     }
 

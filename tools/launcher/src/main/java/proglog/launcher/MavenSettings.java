@@ -20,7 +20,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/// What the user's `settings.xml` says about the way to Maven Central. Immutable.
+/// What the user's `settings.xml` says about how to reach Maven Central. Immutable.
 ///
 /// Maven's own reader cannot do this, because Maven is not there yet.
 record MavenSettings(Machine machine, Optional<Node> document) {
@@ -63,8 +63,8 @@ record MavenSettings(Machine machine, Optional<Node> document) {
         }
     }
 
-    /// What stands in for Maven Central: a mirror of its id, a mirror whose patterns match it, or
-    /// an active profile's repository of that id.
+    /// The repository that replaces Maven Central: a mirror of its id, a mirror whose patterns
+    /// match it, or an active profile's repository of that id.
     Optional<Repository> central() {
         List<Node> mirrors = all("mirrors/mirror").toList();
         return Stream.of(
@@ -166,7 +166,7 @@ record MavenSettings(Machine machine, Optional<Node> document) {
         return below(parent, path).findFirst().map(this::text).orElse("");
     }
 
-    // With the values of ${env.NAME} and of Java's properties.
+    // Expands ${env.NAME} and Java's system properties.
     private String text(Node element) {
         return PROPERTY.matcher(element.getTextContent().strip())
                 .replaceAll(name ->

@@ -15,17 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A program that is to be started. Immutable.
+/// A program to start: its command line, working directory and environment. Immutable.
 ///
-/// Java cannot replace its process, but `sh` can. So a script for `sh` names a file in the property
-/// `proglog.plan`, reads the plan from that file, and runs the program in its own place: signals,
-/// `kill -9` too, reach the program. Without that property the program is a child of this JVM.
+/// Java has no `exec`, but `sh` has. So a shell script names a file in the property `proglog.plan`,
+/// reads the plan from that file, and starts the program with `exec`: signals, including `kill -9`,
+/// reach the program. Without that property the program is a child of this JVM.
 ///
-/// @param variables what the program gets besides the machine's variables; an empty value unsets
-///   one
+/// @param variables added to the machine's environment; an empty value unsets a variable
 public record Plan(List<String> command, Optional<Path> folder, Map<String, String> variables) {
 
-    private static final Duration TO_STOP = Duration.ofMinutes(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
     private static final Charset NATIVE = Charset.forName(System.getProperty("sun.jnu.encoding"));
 
     static Plan of(List<String> command) {
@@ -50,28 +49,29 @@ public record Plan(List<String> command, Optional<Path> folder, Map<String, Stri
         return new Plan(command, folder, all);
     }
 
-    /// Starts the program as the last act of this command, and returns the exit code for this JVM.
+    /// Leaves the program to the script's `exec`, or else runs it as a child. Returns the exit code
+    /// for this JVM.
     ///
-    /// @param typed the script's arguments, or their last ones
-    public int finish(Machine machine, List<String> typed) {
-        String awaited = System.getProperty("proglog.plan");
-        if (awaited == null) {
+    /// @param userArgs the script's arguments, or their last ones
+    public int finish(Machine machine, List<String> userArgs) {
+        String planFile = System.getProperty("proglog.plan");
+        if (planFile == null) {
             return run(machine);
         }
-        try (OutputStream script = new FileOutputStream(awaited)) {
-            script.write(forShell(typed).getBytes(NATIVE));
+        try (OutputStream script = new FileOutputStream(planFile)) {
+            script.write(forShell(userArgs).getBytes(NATIVE));
             return 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /// Commands for `sh`. The user's arguments at the end stay the shell's own `"$@"`, so they keep
-    /// even bytes that are no text.
-    String forShell(List<String> typed) {
+    /// Commands for `sh`. The user's arguments at the end stay the shell's own `"$@"`, so even
+    /// bytes that are not valid text survive.
+    String forShell(List<String> userArgs) {
         int kept = 0;
-        while (kept < Math.min(typed.size(), command.size() - 1)
-                && typed.get(typed.size() - 1 - kept)
+        while (kept < Math.min(userArgs.size(), command.size() - 1)
+                && userArgs.get(userArgs.size() - 1 - kept)
                         .equals(command.get(command.size() - 1 - kept))) {
             kept++;
         }
@@ -112,7 +112,7 @@ public record Plan(List<String> command, Optional<Path> folder, Map<String, Stri
         return builder;
     }
 
-    /// Runs the program as a child with this JVM's input and outputs, and returns its exit code.
+    /// Runs the program as a child with this JVM's standard streams, and returns its exit code.
     int run(Machine machine) {
         try {
             ProcessBuilder builder = builder(machine).inheritIO();
@@ -123,7 +123,8 @@ public record Plan(List<String> command, Optional<Path> folder, Map<String, Stri
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(child, machine)));
             return child.waitFor();
         } catch (IOException e) {
-            throw LaunchException.lacking("cannot start " + command.getFirst() + ": " + e);
+            throw LaunchException.missingPrerequisite(
+                    "cannot start " + command.getFirst() + ": " + e);
         } catch (InterruptedException _) {
             throw LaunchException.interrupted();
         }
@@ -136,7 +137,7 @@ public record Plan(List<String> command, Optional<Path> folder, Map<String, Stri
             child.destroy();
         }
         try {
-            if (!child.waitFor(TO_STOP)) {
+            if (!child.waitFor(STOP_TIMEOUT)) {
                 child.destroyForcibly();
             }
         } catch (InterruptedException _) {
@@ -144,9 +145,9 @@ public record Plan(List<String> command, Optional<Path> folder, Map<String, Stri
         }
     }
 
-    // Windows passes one line, which ProcessBuilder and java.exe quote by different rules, and in
-    // which java.exe expands `*` again. A file passes each word as it is. No such file may name
-    // another one, so the files of flags are copied into it.
+    // Windows passes one command line, which ProcessBuilder and java.exe quote by different rules,
+    // and in which java.exe expands `*` again. An argument file passes each argument unchanged.
+    // Argument files cannot be nested, so the flag files are copied into it.
     private Path argumentFile() throws IOException {
         StringBuilder text = new StringBuilder();
         int classPath = command.indexOf("-cp");
@@ -161,7 +162,8 @@ public record Plan(List<String> command, Optional<Path> folder, Map<String, Stri
             }
             text.append('\n');
         }
-        Path file = HeldFiles.draftOf(Path.of(System.getProperty("java.io.tmpdir"), "proglog"));
+        Path file =
+                HeldFiles.tempPathBeside(Path.of(System.getProperty("java.io.tmpdir"), "proglog"));
         file.toFile().deleteOnExit();
         return Files.write(file, text.toString().getBytes(NATIVE), StandardOpenOption.CREATE_NEW);
     }

@@ -27,7 +27,7 @@ public record Prerequisites(Machine machine, Path root) {
     void require(PrintStream out) {
         for (Finding finding : findings()) {
             if (!finding.isMet() && finding.stopsABuild()) {
-                throw LaunchException.lacking(finding.text());
+                throw LaunchException.missingPrerequisite(finding.text());
             } else if (!finding.isMet()) {
                 out.println("warning: " + finding.text());
             }

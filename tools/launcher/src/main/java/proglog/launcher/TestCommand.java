@@ -26,7 +26,7 @@ record TestCommand(Machine machine, Checkout checkout) {
     private static final Duration LONGEST_FORMAT_CHECK = Duration.ofMinutes(30);
     private static final int FORMAT_LINES_SHOWN = 40;
 
-    /// With an option of Maven's, all `words` are for Maven.
+    /// If one of `words` is a Maven option, all are passed to Maven.
     Optional<Plan> plan(List<String> words) {
         for (String word : words) {
             if (word.startsWith("-")
@@ -48,7 +48,7 @@ record TestCommand(Machine machine, Checkout checkout) {
         return new Maven(machine, checkout.root(), machine.err()).plan();
     }
 
-    // The tests start nodes with the variables of a JVM of ours.
+    // The tests start nodes, which need the environment that `Jvm` sets.
     private Plan runner(List<String> words) {
         Jvm jvm = Jvm.of(machine, checkout.root());
         List<String> classes = new ArrayList<>();
@@ -124,7 +124,7 @@ record TestCommand(Machine machine, Checkout checkout) {
         return false;
     }
 
-    // The formatter works beside the rules, and reports after them.
+    // The formatter runs in parallel with the rules, and reports after them.
     private void checkRules(Plan runner) {
         buildForRules();
         Path log = checkout.root().resolve("target").resolve("format.log");

@@ -30,7 +30,7 @@ final class Text {
         }
     }
 
-    /// What stands between the first `before` and the next `after`; empty if there is no `before`.
+    /// The text between the first `before` and the next `after`; empty if there is no `before`.
     static String between(String text, String before, String after) {
         int begin = text.indexOf(before);
         return begin < 0

@@ -19,20 +19,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// A lock among processes and threads. The thread that holds it may take it again.
+/// A reentrant lock across processes and threads.
 ///
-/// Among processes it is the system's lock on a file, which ends with its process. Closing any
-/// channel of that file would end it, too, so only the thread that has this JVM's lock opens the
-/// file. The file names its holder. Windows lets no other process read locked bytes, so the lock
-/// covers a byte far behind that name.
+/// Across processes it is a file lock, which the system releases when the process exits. Closing
+/// any channel of that file would release it, too, so only the thread that holds this JVM's lock
+/// opens the file. The file contains the holder's PID. Windows lets no other process read locked
+/// bytes, so the lock covers a byte far beyond the PID.
 public final class Turn implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
-    private static final Duration SILENCE = Duration.ofSeconds(2);
-    private static final int PAUSE_MILLIS = 50;
-    private static final int NAME_BYTES = 20;
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration NOTICE_DELAY = Duration.ofSeconds(2);
+    private static final int POLL_MILLIS = 50;
+    private static final int PID_BYTES = 20;
     private static final long LOCKED_BYTE = 1 << 20;
-    private static final Map<Path, ReentrantLock> OF_THREADS = new ConcurrentHashMap<>();
+    private static final Map<Path, ReentrantLock> THREAD_LOCKS = new ConcurrentHashMap<>();
 
     private final ReentrantLock lock;
     private final Optional<FileChannel> channel; // only the outermost turn has one
@@ -42,17 +42,17 @@ public final class Turn implements AutoCloseable {
         this.channel = channel;
     }
 
-    /// The turn to write, or to copy, what is built in the checkout.
+    /// Takes the lock for writing or copying the checkout's build output.
     public static Turn toBuild(Path root, PrintStream out) {
         return take(root.resolve("target"), "build", out);
     }
 
-    /// Waits until no other `work` goes on in `folder`, and says so if that takes long.
+    /// Takes the lock named `work` in `folder`, and prints a notice if the wait is long.
     public static Turn take(Path folder, String work, PrintStream out) {
-        return take(folder, new Wait(work, out, SILENCE, PATIENCE));
+        return take(folder, new Wait(work, out, NOTICE_DELAY, TIMEOUT));
     }
 
-    /// The same, which says it on standard error.
+    /// The same, with the notice on standard error.
     public static Turn take(Path folder, String work) {
         return take(folder, work, System.err);
     }
@@ -61,9 +61,9 @@ public final class Turn implements AutoCloseable {
         try {
             Path turns = Files.createDirectories(folder.resolve("turns")).toRealPath();
             Path file = turns.resolve(wait.work + ".lock");
-            ReentrantLock lock = OF_THREADS.computeIfAbsent(file, _ -> new ReentrantLock());
-            while (!lock.tryLock(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-                wait.goOn(ownName());
+            ReentrantLock lock = THREAD_LOCKS.computeIfAbsent(file, _ -> new ReentrantLock());
+            while (!lock.tryLock(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                wait.checkTimeout(ownPid());
             }
             try {
                 boolean isOutermost = lock.getHoldCount() == 1;
@@ -84,13 +84,13 @@ public final class Turn implements AutoCloseable {
         FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE);
         try {
             while (channel.tryLock(LOCKED_BYTE, 1, false) == null) {
-                ByteBuffer holder = ByteBuffer.allocate(NAME_BYTES);
+                ByteBuffer holder = ByteBuffer.allocate(PID_BYTES);
                 channel.read(holder, 0);
-                wait.goOn(UTF_8.decode(holder.flip()).toString().strip());
-                Thread.sleep(PAUSE_MILLIS);
+                wait.checkTimeout(UTF_8.decode(holder.flip()).toString().strip());
+                Thread.sleep(POLL_MILLIS);
             }
-            String name = ownName();
-            channel.write(UTF_8.encode(name + " ".repeat(NAME_BYTES - name.length())), 0);
+            String pid = ownPid();
+            channel.write(UTF_8.encode(pid + " ".repeat(PID_BYTES - pid.length())), 0);
             return channel;
         } catch (IOException | InterruptedException | RuntimeException failure) {
             channel.close();
@@ -98,7 +98,7 @@ public final class Turn implements AutoCloseable {
         }
     }
 
-    private static String ownName() {
+    private static String ownPid() {
         return String.valueOf(ProcessHandle.current().pid());
     }
 
@@ -115,32 +115,33 @@ public final class Turn implements AutoCloseable {
         }
     }
 
-    /// One thread's wait for a turn. It is announced after `silence`, and fails after `patience`.
+    /// One thread's wait for the lock. It prints a notice after `noticeDelay`, and fails after
+    /// `timeout`.
     static final class Wait {
 
         private final String work;
         private final PrintStream out;
-        private final Duration silence;
-        private final Duration patience;
-        private final long begin = System.nanoTime();
+        private final Duration noticeDelay;
+        private final Duration timeout;
+        private final long startNanos = System.nanoTime();
         private boolean isAnnounced;
 
-        Wait(String work, PrintStream out, Duration silence, Duration patience) {
+        Wait(String work, PrintStream out, Duration noticeDelay, Duration timeout) {
             this.work = work;
             this.out = out;
-            this.silence = silence;
-            this.patience = patience;
+            this.noticeDelay = noticeDelay;
+            this.timeout = timeout;
         }
 
-        private void goOn(String process) {
-            Duration waited = Duration.ofNanos(System.nanoTime() - begin);
+        private void checkTimeout(String process) {
+            Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
             String other = "another %s (process %s)".formatted(work, process);
-            if (!isAnnounced && waited.compareTo(silence) >= 0) {
-                out.printf("waiting for %s, at most %s minutes ...%n", other, patience.toMinutes());
+            if (!isAnnounced && waited.compareTo(noticeDelay) >= 0) {
+                out.printf("waiting for %s, at most %s minutes ...%n", other, timeout.toMinutes());
                 out.flush();
                 isAnnounced = true;
             }
-            if (waited.compareTo(patience) >= 0) {
+            if (waited.compareTo(timeout) >= 0) {
                 throw LaunchException.notBuilt(
                         other + " has not ended; stop that process, then try again");
             }

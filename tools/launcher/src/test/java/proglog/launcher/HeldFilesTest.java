@@ -46,10 +46,10 @@ final class HeldFilesTest {
                 .isInstanceOf(NoSuchFileException.class);
     }
 
-    private void change(Duration patience) throws IOException {
+    private void change(Duration timeout) throws IOException {
         HeldFiles.retry(
                 Path.of("jar"),
-                patience,
+                timeout,
                 () -> {
                     if (!failures.isEmpty()) {
                         throw failures.remove();

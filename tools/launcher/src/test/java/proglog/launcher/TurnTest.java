@@ -67,8 +67,8 @@ final class TurnTest {
         CompletableFuture.runAsync(() -> take(Duration.ZERO)).join();
     }
 
-    private void take(Duration patience) {
+    private void take(Duration timeout) {
         PrintStream out = new PrintStream(said, true, UTF_8);
-        Turn.take(folder, new Turn.Wait("build", out, Duration.ZERO, patience)).close();
+        Turn.take(folder, new Turn.Wait("build", out, Duration.ZERO, timeout)).close();
     }
 }
