@@ -14,16 +14,17 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Decides when the core looks at which replica, by their ids, and when other nodes hear of the
-/// result. Not thread-safe.
+/// Schedules the core's polls of its replicas, by their ids, and the announcements of the result to
+/// other nodes. Not thread-safe.
 ///
-/// On busy CPUs, a look at each of a thousand replicas takes seconds. So a pass takes only some,
-/// and begins with those in use. While many replicas lack a leader, passes and announcements come
-/// less often: several events then share a look, and votes and first entries share their messages.
+/// On busy CPUs, polling a thousand replicas takes seconds. So the dirty replicas are polled in
+/// batches, and those in use come first. While many replicas lack a leader, batches and
+/// announcements come less often: several events then share a poll, and votes and first entries
+/// share their messages.
 final class Agenda {
 
     static final Duration PERIOD = Duration.ofMillis(500);
-    static final int PASS = 64;
+    static final int BATCH_SIZE = 64;
 
     private static final int FEW = 8;
     private static final long PAUSE_PER_LEADERLESS_NANOS = 250_000;
@@ -34,59 +35,59 @@ final class Agenda {
 
     final Set<Long> awake = new HashSet<>();
     final Set<Long> leaderless = new HashSet<>(); // or not open
-    final SortedSet<Long> inLine = new TreeSet<>(); // for their turn as candidates
-    final SortedSet<Long> standIns = new TreeSet<>(); // leaders that wait for a node's recovery
+    final SortedSet<Long> waitingCandidates = new TreeSet<>(); // for their turn as candidates
+    final SortedSet<Long> interimLeaders = new TreeSet<>(); // leaders that wait for a node's recovery
     final Set<Long> handingOver = new HashSet<>();
 
     private final Lanes lanes;
     private final SequencedSet<Long> urgent = new LinkedHashSet<>();
-    private final SequencedSet<Long> due = new LinkedHashSet<>();
+    private final SequencedSet<Long> dirty = new LinkedHashSet<>();
     private final Map<Long, Alarm> alarmOf = new HashMap<>();
     private final NavigableSet<Alarm> alarms =
             new TreeSet<>(Comparator.comparingLong(Alarm::nanos).thenComparingLong(Alarm::id));
-    private long passNanos; // no pass begins earlier
-    private boolean hasNews;
-    private boolean hasUrgentNews;
+    private long batchNanos; // no batch begins earlier
+    private boolean hasChanges;
+    private boolean hasUrgentChanges;
 
     Agenda(Lanes lanes) {
         this.lanes = lanes;
     }
 
-    /// Makes a look due. A replica that waits already keeps its place.
-    void add(long id, boolean isUrgent) {
+    /// Queues the replica for a poll. One that is dirty already keeps its place.
+    void markDirty(long id, boolean isUrgent) {
         if (isUrgent) {
-            due.remove(id);
+            dirty.remove(id);
             urgent.add(id);
         } else if (!urgent.contains(id)) {
-            due.add(id);
+            dirty.add(id);
         }
     }
 
-    /// The replicas of the pass that begins at `nanos`, if one does.
-    List<Long> pass(long nanos) {
+    /// Removes and returns the dirty replicas to poll at `nanos`; none if no batch is due.
+    List<Long> takeBatch(long nanos) {
         List<Long> ids = new ArrayList<>();
-        if (nanos >= passNanos && (!urgent.isEmpty() || !due.isEmpty())) {
+        if (nanos >= batchNanos && (!urgent.isEmpty() || !dirty.isEmpty())) {
             ids.addAll(urgent);
             urgent.clear();
-            for (int taken = 0; taken < PASS && !due.isEmpty(); taken++) {
-                ids.add(due.removeFirst());
+            for (int taken = 0; taken < BATCH_SIZE && !dirty.isEmpty(); taken++) {
+                ids.add(dirty.removeFirst());
             }
             long pause =
-                    isGrowing() ? MAX_PAUSE_NANOS : PAUSE_PER_LEADERLESS_NANOS * leaderless.size();
-            passNanos = nanos + (due.isEmpty() ? Math.min(pause, MAX_PAUSE_NANOS) : 0);
+                    isStartingMany() ? MAX_PAUSE_NANOS : PAUSE_PER_LEADERLESS_NANOS * leaderless.size();
+            batchNanos = nanos + (dirty.isEmpty() ? Math.min(pause, MAX_PAUSE_NANOS) : 0);
         }
         return ids;
     }
 
-    /// How long a replica that is awake goes without a look. Events bring what is pressing, so many
-    /// replicas that no client uses get fewer looks each.
+    /// How long a replica that is awake goes without a poll. Urgent changes arrive as events, so
+    /// the period of unused replicas grows with their number.
     Duration period(Urgency urgency) {
         return PERIOD.plusMillis(
                 urgency == Urgency.IN_USE ? 0 : Math.min(awake.size(), MAX_EXTRA_MILLIS));
     }
 
     /// Replaces the replica's alarm.
-    void alarm(long id, long nanos) {
+    void setAlarm(long id, long nanos) {
         cancelAlarm(id);
         Alarm alarm = new Alarm(nanos, id);
         alarmOf.put(id, alarm);
@@ -104,8 +105,8 @@ final class Agenda {
         }
     }
 
-    /// Removes the alarms that have passed, and returns their replicas.
-    List<Long> alarmed(long nanos) {
+    /// Removes the alarms that have expired, and returns their replicas.
+    List<Long> takeExpiredAlarms(long nanos) {
         List<Long> ids = new ArrayList<>();
         while (!alarms.isEmpty() && alarms.first().nanos() <= nanos) {
             ids.add(alarms.first().id());
@@ -114,32 +115,33 @@ final class Agenda {
         return ids;
     }
 
-    /// Notes a change of a replica for which other nodes wait.
-    void addNews(boolean isUrgent) {
-        hasNews = true;
-        hasUrgentNews |= isUrgent;
+    /// Notes that a replica has changed in a way that other nodes wait for.
+    void requestAnnouncement(boolean isUrgent) {
+        hasChanges = true;
+        hasUrgentChanges |= isUrgent;
     }
 
-    /// Whether the node announces its report now. Otherwise the next poll brings the news.
-    boolean takeNews() {
-        boolean isDue = areNewsDue();
-        hasNews &= !isDue;
-        hasUrgentNews = false;
+    /// Whether the node announces its report now. Otherwise the other nodes learn of the change
+    /// when they next poll the report.
+    boolean takeAnnouncement() {
+        boolean isDue = isAnnouncementDue();
+        hasChanges &= !isDue;
+        hasUrgentChanges = false;
         return isDue;
     }
 
-    private boolean areNewsDue() {
-        return hasUrgentNews || (hasNews && !isGrowing());
+    private boolean isAnnouncementDue() {
+        return hasUrgentChanges || (hasChanges && !isStartingMany());
     }
 
-    private boolean isGrowing() {
+    private boolean isStartingMany() {
         return leaderless.size() > FEW && lanes.areStartingReplicas();
     }
 
-    /// When the next pass, alarm or announcement is due.
+    /// When the next batch, alarm or announcement is due.
     long nextNanos() {
-        long pass = urgent.isEmpty() && due.isEmpty() ? Long.MAX_VALUE : passNanos;
-        return areNewsDue() ? 0 : Math.min(pass, alarms.isEmpty() ? pass : alarms.first().nanos());
+        long batch = urgent.isEmpty() && dirty.isEmpty() ? Long.MAX_VALUE : batchNanos;
+        return isAnnouncementDue() ? 0 : Math.min(batch, alarms.isEmpty() ? batch : alarms.first().nanos());
     }
 
     /// Makes `id` a member of `set`, or none.

@@ -19,16 +19,16 @@ final class Chores {
 
     private static final List<Chore> NUMBERED = List.of(Chore.values());
     private static final long REASSIGN = NUMBERED.size(); // the number of that chore
-    private static final Duration RETRY = Duration.ofMillis(100);
-    private static final Duration WHILE_STUCK = Duration.ofSeconds(2);
+    private static final Duration BACKOFF = Duration.ofMillis(100);
+    private static final Duration STUCK_BACKOFF = Duration.ofSeconds(2);
 
     private final NodeView view;
     private final Lanes lanes;
     private final Duration replaceAfter;
-    private final Map<Long, Long> pauses = new HashMap<>(); // until when, by the chore's number
+    private final Map<Long, Long> backoffs = new HashMap<>(); // their ends, by chore number
     private boolean hasListed;
-    private boolean isWhole = true;
-    private List<String> wholeOn = List.of(); // the members that have all replicas, if known
+    private boolean isFullyReplicated = true;
+    private List<String> fullyReplicatedOn = List.of(); // these members, if that is known
 
     Chores(NodeView view, Lanes lanes, Duration replaceAfter) {
         this.view = view;
@@ -38,42 +38,43 @@ final class Chores {
 
     /// The catalogue has changed.
     void changed() {
-        wholeOn = List.of();
+        fullyReplicatedOn = List.of();
     }
 
     void tick(NodeEvent.Tick tick, boolean isPeriod) {
-        pauses.values().removeIf(until -> until <= view.now);
+        backoffs.values().removeIf(until -> until <= view.now);
         offer(Chore.LOAD, !view.isCurrent);
-        offer(Chore.LIST_FILES, view.isCurrent && !hasListed && view.all.getPlacement() != 0);
+        offer(Chore.LIST_FILES, view.isCurrent && !hasListed && view.catalogue.getPlacement() != 0);
         offer(Chore.REGISTER, view.isCurrent && tick.mustRegister());
         if (isPeriod) {
             offer(Chore.FETCH_CATALOGUE, view.reports.values().stream().anyMatch(this::isAhead));
-            if (view.isCurrent && tick.leadsCluster() && !pauses.containsKey(REASSIGN)) {
+            if (view.isCurrent && tick.leadsCluster() && !backoffs.containsKey(REASSIGN)) {
                 reassign(view.members.stream().map(ClusterNode::name).toList());
             }
         }
     }
 
     private boolean isAhead(NodeReport report) {
-        return report.getPlacement() > view.all.getPlacement()
-                || report.getRegistryRevision() > view.all.getRegistry().getRevision();
+        return report.getPlacement() > view.catalogue.getPlacement()
+                || report.getRegistryRevision() > view.catalogue.getRegistry().getRevision();
     }
 
     private void offer(Chore chore, boolean isDue) {
         long number = NUMBERED.indexOf(chore);
-        if (isDue && !pauses.containsKey(number)) {
+        if (isDue && !backoffs.containsKey(number)) {
             lanes.offer(Lane.CHORES, number, chore, Urgency.NONE);
         }
     }
 
     private void reassign(List<String> members) {
-        boolean wasWhole = isWhole;
-        isWhole = members.equals(wholeOn) || Replacement.isNeedless(view.all, members);
-        wholeOn = isWhole ? members : List.of();
-        if (isWhole && wasWhole) { // one more step ends the warning of stuck partitions
+        boolean wasFullyReplicated = isFullyReplicated;
+        isFullyReplicated = members.equals(fullyReplicatedOn) || Replacement.isNeedless(view.catalogue, members);
+        fullyReplicatedOn = isFullyReplicated ? members : List.of();
+        // One more step ends the warning of stuck partitions.
+        if (isFullyReplicated && wasFullyReplicated) {
             return;
         }
-        SortedSet<String> lost = new TreeSet<>(NodeEntries.holders(view.all));
+        SortedSet<String> lost = new TreeSet<>(NodeEntries.holders(view.catalogue));
         lost.removeIf(name ->
                 replaceAfter.isZero()
                         || members.contains(name)
@@ -84,12 +85,12 @@ final class Chores {
     void ended(Step step, Step.Result result) {
         hasListed |= result instanceof Step.Listed;
         if (result instanceof Step.Failed || step.work() == Chore.REGISTER) {
-            pauses.put(step.id(), view.after(step.id() == REASSIGN ? WHILE_STUCK : RETRY));
+            backoffs.put(step.id(), view.after(step.id() == REASSIGN ? STUCK_BACKOFF : BACKOFF));
         }
     }
 
-    /// When the first pause ends.
+    /// When the first backoff ends.
     long nextNanos() {
-        return pauses.isEmpty() ? Long.MAX_VALUE : Collections.min(pauses.values());
+        return backoffs.isEmpty() ? Long.MAX_VALUE : Collections.min(backoffs.values());
     }
 }

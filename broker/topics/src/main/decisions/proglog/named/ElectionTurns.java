@@ -28,7 +28,7 @@ final class ElectionTurns {
     private int elections; // that this replica has begun since then
 
     /// The partition has a leader, or too few replicas say that it has none.
-    void disagree() {
+    void reset() {
         countedUntil = Optional.empty();
         waitedNanos = 0;
         elections = 0;

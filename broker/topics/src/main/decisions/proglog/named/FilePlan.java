@@ -14,7 +14,7 @@ import proglog.named.v1.LogState;
 ///
 /// @param partition empty if it is deleted
 /// @param own empty unless the catalogue places a replica on this node
-/// @param damage why the replica could not be opened with these files
+/// @param corruption why the replica could not be opened with these files
 /// @param wasShared whether several partitions have had this id
 /// @param wasOpen whether this process has had the replica open
 /// @param isComplete see [Birth#isComplete]
@@ -22,7 +22,7 @@ record FilePlan(
         FileView files,
         Optional<LogState> partition,
         Optional<CopyState> own,
-        Optional<String> damage,
+        Optional<String> corruption,
         boolean wasShared,
         boolean wasOpen,
         boolean isComplete) {
@@ -40,43 +40,43 @@ record FilePlan(
     /// corrupt files may be the only files with some record.
     Optional<String> obstacle(Work work, BooleanSupplier isLedByAnother) {
         return switch (work) {
-            case Step.Seed(var wanted) when !files.maySeed(own.orElseThrow()) ->
+            case Step.Seed(var desired) when !files.maySeed(own.orElseThrow()) ->
                     Optional.of(
                             ("%s: stop the node and copy another replica's files into %s,"
                                             + " or go on empty with proglog log recover")
                                     .formatted(
                                             ReplicaSet.NO_FILES,
-                                            PartitionIds.directory(wanted.getId())));
-            case Step.OnFiles(_, var wanted, String corruption)
-                    when !corruption.isEmpty()
-                            && (isIndispensable(wanted.orElseThrow())
+                                            PartitionIds.directory(desired.getId())));
+            case Step.OnFiles(_, var desired, String reason)
+                    when !reason.isEmpty()
+                            && (isIndispensable(desired.orElseThrow())
                                     || !isLedByAnother.getAsBoolean()) ->
                     Optional.of(
                             "its files are corrupt, and no other replica is the leader: "
-                                    + corruption);
+                                    + reason);
             default -> Optional.empty();
         };
     }
 
     // Without this voter, the other one has no majority to admit it again.
-    private boolean isIndispensable(LogState wanted) {
+    private boolean isIndispensable(LogState desired) {
         return Assignments.votes(own.orElseThrow())
-                && wanted.getCopiesCount() < Assignments.REPLICATION_FACTOR;
+                && desired.getCopiesCount() < Assignments.REPLICATION_FACTOR;
     }
 
     private Optional<Work> advance(CopyState replica) {
-        LogState wanted = partition.orElseThrow();
+        LogState desired = partition.orElseThrow();
         boolean isClaimed = files.areClaimedBy(replica);
         if (replica.getPhase() == Phase.PHASE_SEED) {
             boolean hasFiles = files.hasLog() || (files.ticket() != 0 && isComplete);
             return Optional.of(
                     hasFiles || !replica.getMayBeEmpty()
-                            ? new Step.Seed(wanted)
+                            ? new Step.Seed(desired)
                             : change(FileChange.NEW_TICKET));
         } else if (!isClaimed && (!replica.getIsLeaving() || isNewFounder(replica))) {
-            return Optional.of(claim(wanted, replica));
+            return Optional.of(claim(desired, replica));
         } else if (isClaimed && replica.getPhase() != Phase.PHASE_FENCED) {
-            return Optional.of(open(wanted, replica));
+            return Optional.of(open(desired, replica));
         }
         return Optional.empty();
     }
@@ -89,33 +89,33 @@ record FilePlan(
 
     // A ticket whose proposal is in doubt is proposed again, because the first proposal may still
     // be committed.
-    private Work claim(LogState wanted, CopyState replica) {
+    private Work claim(LogState desired, CopyState replica) {
         if (files.ticket() != 0 && files.ticket() != replica.getTicket() && !files.hasLog()) {
             return isComplete
-                    ? new Step.StoreClaim(PartitionEdit.claim(wanted, replica, files.ticket()))
+                    ? new Step.StoreClaim(PartitionEdit.claim(desired, replica, files.ticket()))
                     : change(FileChange.COMPLETE);
         }
         return change(mayBeLast() ? FileChange.KEEP_LAST : FileChange.NEW_TICKET);
     }
 
-    private Work open(LogState wanted, CopyState replica) {
+    private Work open(LogState desired, CopyState replica) {
         if (wasShared && !files.isSeparated()) {
             return change(FileChange.MARK_SEPARATED);
         }
-        Optional<String> corruption =
+        Optional<String> reason =
                 files.hasConflictNote()
                         ? Optional.of("a leader lacked entries that are committed here")
                         : files.hasDamageNote()
                                 ? Optional.of("the engine has found corruption")
-                                : damage;
-        if (corruption.isEmpty()) {
-            return new Step.Open(wanted, replica, wanted.getCopiesCount() > 1);
+                                : corruption;
+        if (reason.isEmpty()) {
+            return new Step.Open(desired, replica, desired.getCopiesCount() > 1);
         }
         boolean isLast = files.hasConflictNote() && files.hasLog();
         return new Step.OnFiles(
                 isLast ? FileChange.KEEP_LAST : FileChange.SET_ASIDE_CORRUPT,
                 partition,
-                corruption.get());
+                reason.get());
     }
 
     // The replica of an earlier generation may have records that the recovered partition lacks.

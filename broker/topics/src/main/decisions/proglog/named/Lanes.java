@@ -16,132 +16,132 @@ import proglog.named.Step.Work;
 /// thread-safe.
 ///
 /// Under overload, a thousand steps at once would all time out, and begin again. A few at a time
-/// finish. A step that outlasts its lane's patience no longer counts, so that steps which hang stop
-/// no others.
+/// finish. A step that runs longer than its lane's `stallNanos` no longer counts against the limit,
+/// so that steps which hang block no others.
 final class Lanes {
 
     private static final long SLOW_ELECTION_NANOS = 1_000_000_000;
-    private static final int FEWEST_ELECTIONS = 2;
+    private static final int MIN_ELECTIONS = 2;
 
-    private record Place(Urgency urgency, long number) {}
+    private record Priority(Urgency urgency, long number) {}
 
-    private static final Comparator<Place> ORDER =
-            Comparator.comparing(Place::urgency).reversed().thenComparingLong(Place::number);
+    private static final Comparator<Priority> ORDER =
+            Comparator.comparing(Priority::urgency).reversed().thenComparingLong(Priority::number);
 
-    private static final class Line {
-        final NavigableMap<Place, Step> waiting = new TreeMap<>(ORDER);
-        final Map<Long, Place> places = new HashMap<>(); // by id
+    private static final class LaneState {
+        final NavigableMap<Priority, Step> waiting = new TreeMap<>(ORDER);
+        final Map<Long, Priority> priorities = new HashMap<>(); // by id
         final SequencedMap<Long, Long> running = new LinkedHashMap<>(); // by id, since when
     }
 
-    private final Map<Lane, Line> lines = new EnumMap<>(Lane.class);
-    private final int narrowest;
-    private int filesWidth;
-    private int electionsWidth = Lane.ELECTIONS.width; // for partitions that are not in use
+    private final Map<Lane, LaneState> states = new EnumMap<>(Lane.class);
+    private final int minFilesLimit;
+    private int filesLimit;
+    private int electionsLimit = Lane.ELECTIONS.limit; // for partitions that are not in use
     private long halvedNanos;
-    private boolean isHeld;
+    private boolean areFilesPaused;
     private long offers;
 
     Lanes(int cpus) {
-        this.narrowest = Math.min(cpus + 1, Lane.FILES.width);
-        this.filesWidth = narrowest;
+        this.minFilesLimit = Math.min(cpus + 1, Lane.FILES.limit);
+        this.filesLimit = minFilesLimit;
     }
 
-    private Line line(Lane lane) {
-        return lines.computeIfAbsent(lane, _ -> new Line());
+    private LaneState state(Lane lane) {
+        return states.computeIfAbsent(lane, _ -> new LaneState());
     }
 
-    /// Lets `work` wait in place of what waits for `id`, unless a step runs for it.
+    /// Queues `work`, replacing the step that is queued for `id`, unless a step is running for it.
     void offer(Lane lane, long id, Work work, Urgency urgency) {
-        Line line = line(lane);
-        if (!line.running.containsKey(id)) {
-            Place before = line.places.get(id);
-            Place place = new Place(urgency, before == null ? offers++ : before.number());
+        LaneState state = state(lane);
+        if (!state.running.containsKey(id)) {
+            Priority before = state.priorities.get(id);
+            Priority priority = new Priority(urgency, before == null ? offers++ : before.number());
             cancel(lane, id);
-            line.places.put(id, place);
-            line.waiting.put(place, new Step(lane, id, work));
+            state.priorities.put(id, priority);
+            state.waiting.put(priority, new Step(lane, id, work));
         }
     }
 
-    /// Drops the step that waits for `id`.
+    /// Drops the step that is queued for `id`.
     void cancel(Lane lane, long id) {
-        Place place = line(lane).places.remove(id);
-        if (place != null) {
-            line(lane).waiting.remove(place);
+        Priority priority = state(lane).priorities.remove(id);
+        if (priority != null) {
+            state(lane).waiting.remove(priority);
         }
     }
 
     /// Begins the steps for which there is room.
     void begin(long nanos, Consumer<Step> begun) {
         for (Lane lane : Lane.values()) {
-            Line line = line(lane);
-            while (!line.waiting.isEmpty() && hasRoom(lane, nanos)) {
-                Step step = line.waiting.pollFirstEntry().getValue();
-                line.places.remove(step.id());
-                line.running.put(step.id(), nanos);
+            LaneState state = state(lane);
+            while (!state.waiting.isEmpty() && hasRoom(lane, nanos)) {
+                Step step = state.waiting.pollFirstEntry().getValue();
+                state.priorities.remove(step.id());
+                state.running.put(step.id(), nanos);
                 begun.accept(step);
             }
         }
     }
 
     private boolean hasRoom(Lane lane, long nanos) {
-        if ((lane == Lane.FILES && isHeld) || (lane == Lane.BALANCE && areRecovering())) {
+        if ((lane == Lane.FILES && areFilesPaused) || (lane == Lane.BALANCE && areRecovering())) {
             return false;
         }
-        int width = width(lane);
-        SequencedMap<Long, Long> running = line(lane).running;
-        return running.size() < width
+        int limit = limit(lane);
+        SequencedMap<Long, Long> running = state(lane).running;
+        return running.size() < limit
                 || running.sequencedValues().reversed().stream()
-                        .limit(width)
-                        .anyMatch(began -> nanos - began >= lane.patienceNanos);
+                        .limit(limit)
+                        .anyMatch(began -> nanos - began >= lane.stallNanos);
     }
 
-    private int width(Lane lane) {
-        if (lane == Lane.ELECTIONS && line(lane).waiting.firstKey().urgency() != Urgency.IN_USE) {
-            return electionsWidth;
+    private int limit(Lane lane) {
+        if (lane == Lane.ELECTIONS && state(lane).waiting.firstKey().urgency() != Urgency.IN_USE) {
+            return electionsLimit;
         }
-        return lane == Lane.FILES ? filesWidth : lane.width;
+        return lane == Lane.FILES ? filesLimit : lane.limit;
     }
 
     // Once Raft's messages wait longer than their timeouts, each further election only adds to the
-    // wait. So slow elections halve their lane, once for all that were in flight together.
+    // wait. So slow elections halve their lane's limit, once for all that were in flight together.
     void end(Step step, long nanos) {
-        Long began = line(step.lane()).running.remove(step.id());
+        Long began = state(step.lane()).running.remove(step.id());
         if (step.lane() != Lane.ELECTIONS || began == null) {
             return;
         } else if (nanos - began < SLOW_ELECTION_NANOS) {
-            electionsWidth = Math.min(electionsWidth + 1, Lane.ELECTIONS.width);
+            electionsLimit = Math.min(electionsLimit + 1, Lane.ELECTIONS.limit);
         } else if (began >= halvedNanos) {
-            electionsWidth = Math.max(electionsWidth / 2, FEWEST_ELECTIONS);
+            electionsLimit = Math.max(electionsLimit / 2, MIN_ELECTIONS);
             halvedNanos = nanos;
         }
     }
 
-    void hold(boolean holds) {
-        isHeld = holds;
+    void pauseFiles(boolean isPaused) {
+        areFilesPaused = isPaused;
     }
 
     /// Opening needs the CPUs. While the node's requests wait for one, more steps would only delay
     /// them.
-    void adapt(boolean isLate) {
-        if (!line(Lane.FILES).waiting.isEmpty()) {
-            filesWidth =
+    void adaptFilesLimit(boolean isLate) {
+        if (!state(Lane.FILES).waiting.isEmpty()) {
+            filesLimit =
                     Math.clamp(
-                            isLate ? filesWidth / 2 : filesWidth + 1, narrowest, Lane.FILES.width);
+                            isLate ? filesLimit / 2 : filesLimit + 1, minFilesLimit, Lane.FILES.limit);
         }
     }
 
     boolean runs(Lane lane, long id) {
-        return line(lane).running.containsKey(id);
+        return state(lane).running.containsKey(id);
     }
 
     /// Whether more steps wait than can ever run at once.
-    boolean isCrowded(Lane lane) {
-        return line(lane).waiting.size() > lane.width;
+    boolean hasBacklog(Lane lane) {
+        return state(lane).waiting.size() > lane.limit;
     }
 
     private boolean isBusy(Lane lane) {
-        return !line(lane).waiting.isEmpty() || !line(lane).running.isEmpty();
+        return !state(lane).waiting.isEmpty() || !state(lane).running.isEmpty();
     }
 
     /// Whether further replicas are about to be opened or elected.
@@ -151,6 +151,6 @@ final class Lanes {
 
     /// Whether the node has more urgent work than to move leaders.
     boolean areRecovering() {
-        return isCrowded(Lane.FILES) || isBusy(Lane.ELECTIONS) || isCrowded(Lane.VOTERS);
+        return hasBacklog(Lane.FILES) || isBusy(Lane.ELECTIONS) || hasBacklog(Lane.VOTERS);
     }
 }

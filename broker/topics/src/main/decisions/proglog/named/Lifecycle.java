@@ -17,12 +17,12 @@ import proglog.named.v1.CopyReport;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 
-/// Leads this node's replica of one partition through its [ReplicaLife], with one step at a time.
-/// Not thread-safe.
+/// The state machine of this node's replica of one partition. Its states are in [ReplicaLife], and
+/// it runs one step at a time. Not thread-safe.
 final class Lifecycle {
 
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(3);
-    private static final Duration LATEST_ALARM = Duration.ofHours(1); // clocks may be corrected
+    private static final Duration BACKOFF = Duration.ofSeconds(3);
+    private static final Duration MAX_ALARM = Duration.ofHours(1); // clocks may be corrected
 
     private final long id;
     private final NodeContext node;
@@ -31,14 +31,14 @@ final class Lifecycle {
     private final Agenda agenda;
     private final Birth birth = new Birth();
     private ReplicaLife life = new Closed();
-    private Optional<Standing> published = Optional.empty();
-    private Urgency raised = Urgency.NONE; // until the replica rests
+    private Optional<ReplicaStatus> published = Optional.empty();
+    private Urgency ownUrgency = Urgency.NONE; // until the replica is quiescent
     private String problem = ""; // of the last failure, also while the step is retried
-    private boolean mayBeUnpublished;
-    private boolean hasBegun;
+    private boolean mustRepublish;
+    private boolean isInProgress;
     private boolean wasOpen;
     private boolean wasShared;
-    private boolean isResting;
+    private boolean isQuiescent;
     private boolean isAlarmEarly;
 
     Lifecycle(long id, NodeContext node) {
@@ -57,22 +57,23 @@ final class Lifecycle {
         return life instanceof Opened(var replica) ? Optional.of(replica) : Optional.empty();
     }
 
-    private Optional<LogState> wanted() {
+    private Optional<LogState> desired() {
         return view.partition(id).filter(view::isHere);
     }
 
-    private Optional<CopyState> own() {
+    private Optional<CopyState> assignment() {
         return view.partition(id).flatMap(partition -> Assignments.on(partition, view.self));
     }
 
-    /// Something has changed that may concern the replica.
-    void touch() {
+    /// Something has changed that may concern the replica. Queues a poll if the replica stays open,
+    /// and its next step otherwise.
+    void markDirty() {
         wasShared |= view.shared.wasEverShared(id);
         if (isRunning()) {
             publish();
         } else if (life instanceof Opened(var replica) && mayStayOpen(replica)) {
             lanes.cancel(Lane.FILES, id);
-            agenda.add(id, urgency() == Urgency.IN_USE || (view.isStopping && !isResting));
+            agenda.markDirty(id, urgency() == Urgency.IN_USE || (view.isStopping && !isQuiescent));
             if (replica.losesTrack()) {
                 publish();
             }
@@ -84,8 +85,8 @@ final class Lifecycle {
                     lanes.cancel(other, id);
                 }
             }
-            Urgency least = hasBegun ? Urgency.BEGUN : Urgency.NONE;
-            work.ifPresent(step -> lanes.offer(lane, id, step, urgency().atLeast(least)));
+            Urgency minimum = isInProgress ? Urgency.BEGUN : Urgency.NONE;
+            work.ifPresent(step -> lanes.offer(lane, id, step, urgency().atLeast(minimum)));
             agenda.handingOver.remove(id);
             publish();
         }
@@ -96,18 +97,18 @@ final class Lifecycle {
     }
 
     private boolean mayStayOpen(OpenReplica replica) {
-        return wanted().filter(replica::matches).isPresent() && !mustStayClosed();
+        return desired().filter(replica::matches).isPresent() && !mustStayClosed();
     }
 
     // The leader changes no other voter while it waits for a withdrawn replica to catch up, and
     // gives up only on a node that does not respond. Without a leader, its vote may be needed.
     private boolean mustStayClosed() {
         return view.shared.isShared(id)
-                || (own().filter(Assignments::isWithdrawn).isPresent() && isLedByAnother());
+                || (assignment().filter(Assignments::isWithdrawn).isPresent() && isLedByAnother());
     }
 
     private boolean isLedByAnother() {
-        return wanted().flatMap(partition -> view.replicas(partition).leader())
+        return desired().flatMap(partition -> view.replicas(partition).leader())
                 .filter(leader -> !leader.name().equals(view.self))
                 .isPresent();
     }
@@ -121,10 +122,10 @@ final class Lifecycle {
             case Broken(long closeNanos) ->
                     view.now >= closeNanos ? Optional.of(new Step.Close()) : Optional.empty();
             case Closed _ -> inspect(true);
-            case Waiting(var partition) -> inspect(!wanted().equals(Optional.of(partition)));
+            case Waiting(var partition) -> inspect(!desired().equals(Optional.of(partition)));
             case Failed(long retryNanos) -> inspect(view.now >= retryNanos);
             case Inspected(var files) -> plan(files, Optional.empty());
-            case Corrupt(var files, var damage) -> plan(files, Optional.of(damage));
+            case Corrupt(var files, var corruption) -> plan(files, Optional.of(corruption));
             case Deleted _ -> Optional.empty();
         };
     }
@@ -135,19 +136,19 @@ final class Lifecycle {
                 : Optional.empty();
     }
 
-    private Optional<Work> plan(FileView files, Optional<String> damage) {
+    private Optional<Work> plan(FileView files, Optional<String> corruption) {
         FilePlan plan =
                 new FilePlan(
                         files,
                         view.partition(id),
-                        own(),
-                        damage,
+                        assignment(),
+                        corruption,
                         wasShared,
                         wasOpen,
                         birth.isComplete(files));
         Optional<Work> work = plan.next();
         if (work.isEmpty()) {
-            life = new Waiting(wanted().orElseThrow());
+            life = new Waiting(desired().orElseThrow());
             problem = "";
         }
         Optional<String> obstacle = work.flatMap(next -> plan.obstacle(next, this::isLedByAnother));
@@ -160,33 +161,33 @@ final class Lifecycle {
             node.act(new NodeAction.Warn(id, reason));
         }
         problem = reason;
-        hasBegun = false;
-        long retryNanos = view.after(AFTER_FAILURE);
+        isInProgress = false;
+        long retryNanos = view.after(BACKOFF);
         life = new Failed(retryNanos);
-        agenda.alarm(id, retryNanos);
+        agenda.setAlarm(id, retryNanos);
     }
 
-    /// Closes the replica in whichever state it is, and begins anew after a pause. It does not
-    /// [#touch] the replica, so it also works after an exception there.
-    void breakDown(String reason) {
+    /// Closes the replica in whichever state it is, and starts over after a backoff. It does not
+    /// call [#markDirty], so it also works after an exception there.
+    void takeOutOfService(String reason) {
         if (!(life instanceof Broken)) {
-            long closeNanos = life instanceof Failed ? view.after(AFTER_FAILURE) : view.now;
+            long closeNanos = life instanceof Failed ? view.after(BACKOFF) : view.now;
             fail(reason);
             life = new Broken(closeNanos);
-            agenda.alarm(id, closeNanos);
+            agenda.setAlarm(id, closeNanos);
         } else if (!agenda.hasAlarm(id)) {
-            agenda.alarm(id, view.after(AFTER_FAILURE));
+            agenda.setAlarm(id, view.after(BACKOFF));
         }
     }
 
-    /// The next look repeats whatever is still due of the action.
+    /// The next poll retries whatever the action has left undone.
     void actionFailed(String reason) {
-        mayBeUnpublished = true;
-        isResting = false;
+        mustRepublish = true;
+        isQuiescent = false;
         if (open().filter(OpenReplica::mayRetry).isPresent()) {
-            agenda.alarm(id, view.after(Agenda.PERIOD));
+            agenda.setAlarm(id, view.after(Agenda.PERIOD));
         } else {
-            breakDown(reason);
+            takeOutOfService(reason);
         }
     }
 
@@ -195,12 +196,12 @@ final class Lifecycle {
             closed(result);
         } else if (step.lane() == Lane.FILES || step.lane() == Lane.CLAIMS) {
             ReplicaLife before = life;
-            hasBegun = true;
+            isInProgress = true;
             boolean hasBirthright =
                     step.work() instanceof Step.Open opening && birth.takeRight(opening, view.self);
             switch (result) {
                 case Step.Failed(String reason) -> fail(reason);
-                case Step.Corrupt(var files, var damage) -> life = new Corrupt(files, damage);
+                case Step.Corrupt(var files, var corruption) -> life = new Corrupt(files, corruption);
                 case Step.Found(var files) -> life = found((Step.OnFiles) step.work(), files);
                 case Step.Done _, Step.Listed _ -> done(step.work(), hasBirthright);
             }
@@ -209,18 +210,18 @@ final class Lifecycle {
             publish();
             return;
         }
-        touch();
+        markDirty();
     }
 
     // After a failed step the replica may still be open, so no other step may touch its files.
     private void closed(Step.Result result) {
         if (result instanceof Step.Failed(String reason)) {
             fail(reason);
-            breakDown(reason);
+            takeOutOfService(reason);
         } else if (life instanceof Broken) {
             fail(problem);
         } else {
-            hasBegun = true;
+            isInProgress = true;
             life = new Closed();
         }
     }
@@ -233,7 +234,7 @@ final class Lifecycle {
                     case DELETE, SET_ASIDE_FORMER -> view.partition(id).isPresent();
                     default -> step.change() == FileChange.DELETE_ALL;
                 };
-        return isGone && wanted().isEmpty() ? new Deleted() : new Inspected(files);
+        return isGone && desired().isEmpty() ? new Deleted() : new Inspected(files);
     }
 
     private void done(Work work, boolean hasBirthright) {
@@ -246,39 +247,39 @@ final class Lifecycle {
         }
     }
 
-    /// The node stops. A replica that is awake may have become the leader since its last look.
+    /// The node stops. A replica that is awake may have become the leader since its last poll.
     void handOver() {
-        if (!isRunning() && open().filter(replica -> !isResting || replica.leads()).isPresent()) {
+        if (!isRunning() && open().filter(replica -> !isQuiescent || replica.leads()).isPresent()) {
             agenda.handingOver.add(id);
-            touch();
+            markDirty();
         }
     }
 
-    void raise(Urgency urgency) {
-        if (raised.compareTo(urgency) < 0) {
-            raised = urgency;
-            touch();
+    void raiseUrgency(Urgency urgency) {
+        if (ownUrgency.compareTo(urgency) < 0) {
+            ownUrgency = urgency;
+            markDirty();
         }
     }
 
     // How soon clients need the partition, as far as any of its replicas knows.
     private Urgency urgency() {
-        return wanted().map(partition -> raised.among(view.replicas(partition))).orElse(raised);
+        return desired().map(partition -> ownUrgency.among(view.replicas(partition))).orElse(ownUrgency);
     }
 
-    /// An early alarm of a resting replica only makes the driver read the clock.
-    void alarm() {
-        if (isResting && !isAlarmEarly) {
+    /// An early alarm of a quiescent replica only makes the driver read the clock.
+    void onAlarm() {
+        if (isQuiescent && !isAlarmEarly) {
             node.act(new NodeAction.Wake(id));
         }
-        touch();
+        markDirty();
     }
 
-    /// It is the replica's turn in a pass.
-    void look() {
+    /// Asks the driver for the Raft state of an open replica, which arrives in [#observed].
+    void poll() {
         if (!isRunning() && open().filter(this::mayStayOpen).isPresent()) {
-            agenda.alarm(id, view.after(agenda.period(urgency())));
-            node.act(new NodeAction.Observe(wanted().orElseThrow()));
+            agenda.setAlarm(id, view.after(agenda.period(urgency())));
+            node.act(new NodeAction.Observe(desired().orElseThrow()));
         }
     }
 
@@ -288,13 +289,13 @@ final class Lifecycle {
         }
         boolean hasGrown = replica.see(raft);
         if (!mayStayOpen(replica)) {
-            touch();
+            markDirty();
             return;
         }
-        raised = hasGrown ? Urgency.IN_USE : raised;
+        ownUrgency = hasGrown ? Urgency.IN_USE : ownUrgency;
         Urgency urgency = urgency();
-        if (replica.decide(wanted().orElseThrow(), urgency) && !hasGrown) {
-            node.act(new NodeAction.Quiesce(id, Rest.idle(urgency)));
+        if (replica.decide(desired().orElseThrow(), urgency) && !hasGrown) {
+            node.act(new NodeAction.Quiesce(id, QuiescenceRule.idle(urgency)));
         } else {
             if (raft.report().getIsQuiescent()) {
                 node.act(new NodeAction.Wake(id));
@@ -304,43 +305,43 @@ final class Lifecycle {
     }
 
     void quiesced(boolean isQuiescent, Optional<Duration> alarm) {
-        isResting = isQuiescent;
+        this.isQuiescent = isQuiescent;
         if (isQuiescent) {
-            raised = Urgency.NONE;
-            isAlarmEarly = alarm.filter(left -> left.compareTo(LATEST_ALARM) > 0).isPresent();
+            ownUrgency = Urgency.NONE;
+            isAlarmEarly = alarm.filter(left -> left.compareTo(MAX_ALARM) > 0).isPresent();
             agenda.cancelAlarm(id);
             alarm.ifPresent(
-                    left -> agenda.alarm(id, view.after(isAlarmEarly ? LATEST_ALARM : left)));
-            open().ifPresent(OpenReplica::rest);
+                    left -> agenda.setAlarm(id, view.after(isAlarmEarly ? MAX_ALARM : left)));
+            open().ifPresent(OpenReplica::quiesce);
         }
         publish();
     }
 
     private void publish() {
-        isResting &= life instanceof Opened;
-        Optional<Standing> now =
-                open().map(replica -> replica.standing(raised, isResting))
-                        .or(() -> wanted().map(this::whileClosed));
+        isQuiescent &= life instanceof Opened;
+        Optional<ReplicaStatus> now =
+                open().map(replica -> replica.status(ownUrgency, isQuiescent))
+                        .or(() -> desired().map(this::whileClosed));
         boolean exists = !(life instanceof Deleted);
-        Agenda.put(agenda.awake, id, exists && !isResting);
+        Agenda.put(agenda.awake, id, exists && !isQuiescent);
         Agenda.put(agenda.leaderless, id, open().map(OpenReplica::isOrphaned).orElse(exists));
-        Agenda.put(agenda.inLine, id, open().filter(OpenReplica::isInLine).isPresent());
-        if (!now.equals(published) || mayBeUnpublished) {
-            if (Standing.isNews(published, now)) {
-                agenda.addNews(urgency() == Urgency.IN_USE);
+        Agenda.put(agenda.waitingCandidates, id, open().filter(OpenReplica::isWaitingCandidate).isPresent());
+        if (!now.equals(published) || mustRepublish) {
+            if (ReplicaStatus.needsAnnouncement(published, now)) {
+                agenda.requestAnnouncement(urgency() == Urgency.IN_USE);
             }
             published = now;
-            mayBeUnpublished = false;
+            mustRepublish = false;
             node.act(new NodeAction.Publish(id, now));
         }
     }
 
-    private Standing whileClosed(LogState partition) {
-        boolean isLost = life instanceof Waiting && own().filter(Assignments::votes).isPresent();
+    private ReplicaStatus whileClosed(LogState partition) {
+        boolean isLost = life instanceof Waiting && assignment().filter(Assignments::votes).isPresent();
         String why = isLost ? ReplicaSet.LOST_FILES : problem;
-        CopyReport.Builder report = CopyReport.newBuilder().setUrgency(raised.reported());
+        CopyReport.Builder report = CopyReport.newBuilder().setUrgency(ownUrgency.reported());
         report.setProblem(view.shared.problem(id).orElse(why));
-        return new Standing(
+        return new ReplicaStatus(
                 Assignments.group(partition), report.build(), SyncMark.NEVER, true, false);
     }
 }

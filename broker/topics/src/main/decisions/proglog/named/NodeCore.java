@@ -23,8 +23,18 @@ final class NodeCore {
 
     private static final Duration ELECTION_POLL = Duration.ofMillis(50);
     private static final Duration ELECTIONS = Duration.ofSeconds(3);
-    private static final Duration STANDSTILL = Duration.ofSeconds(20);
+    private static final Duration RECOVERY_STALL = Duration.ofSeconds(20);
     private static final int FEW = 4;
+
+    /// The status of the whole node.
+    ///
+    /// @param isCurrent whether its catalogue has been current at some time since its start
+    /// @param isOpening whether many replicas wait to be opened or for a leader
+    /// @param hasHandedOver whether it stops, and has tried to transfer each leadership
+    /// @param polledAt for each node, the time of the last poll of its report that the core has
+    ///   handled
+    record Status(
+            boolean isCurrent, boolean isOpening, boolean hasHandedOver, Map<String, Long> polledAt) {}
 
     private final NodeView view;
     private final Lanes lanes;
@@ -32,11 +42,11 @@ final class NodeCore {
     private final NodeContext node;
     private final Chores chores;
     private final SortedMap<Long, Lifecycle> replicas = new TreeMap<>();
-    private boolean mayHaveMissed; // a change, because of an exception
+    private boolean areAllDirty; // after an exception, by which they may have missed a change
     private long periodNanos; // when the next period begins
-    private long polledNanos;
+    private long reportsPolledNanos;
     private int leaderless; // after the last event
-    private int mostLeaderless; // since the candidates have last counted their turns
+    private int maxLeaderless; // since the candidates have last counted their turns
     private long electionsNanos; // until then some elections have just begun
     private long recoveryNanos; // until then the node recovers
 
@@ -61,34 +71,34 @@ final class NodeCore {
         return actions;
     }
 
-    // Replicas may have missed the rest of the work, so the next period touches all of them.
+    // Replicas may have missed the rest of the work, so the next period marks all of them dirty.
     private void attempt(Runnable work) {
         try {
             work.run();
         } catch (RuntimeException | Error bug) {
-            node.act(new NodeAction.Report(bug));
-            mayHaveMissed = true;
+            node.act(new NodeAction.LogBug(bug));
+            areAllDirty = true;
         }
     }
 
     private void dispatch(NodeEvent event) {
         switch (event) {
             case NodeEvent.Tick tick -> tick(tick);
-            case NodeEvent.CatalogueChanged(var all, var shared) -> changed(all, shared);
+            case NodeEvent.CatalogueChanged(var catalogue, var shared) -> changed(catalogue, shared);
             case NodeEvent.Reported reported -> reported(reported);
-            case NodeEvent.RaftChanged(long id) -> with(id, Lifecycle::touch);
-            case NodeEvent.RaftFailed(long id, var why) -> with(id, one -> one.breakDown(why));
+            case NodeEvent.RaftChanged(long id) -> with(id, Lifecycle::markDirty);
+            case NodeEvent.RaftFailed(long id, var why) -> with(id, one -> one.takeOutOfService(why));
             case NodeEvent.ActionFailed(long id, var why) -> with(id, one -> one.actionFailed(why));
             case NodeEvent.Observed(long id, var raft) -> with(id, one -> one.observed(raft));
             case NodeEvent.Quiesced(long id, boolean isQuiescent, var alarm) ->
                     with(id, one -> one.quiesced(isQuiescent, alarm));
-            case NodeEvent.Asked(long id, var urgency) -> with(id, one -> one.raise(urgency));
+            case NodeEvent.Asked(long id, var urgency) -> with(id, one -> one.raiseUrgency(urgency));
             case NodeEvent.Ended(var step, var result) -> ended(step, result);
-            case NodeEvent.Probed(boolean isLate) -> lanes.adapt(isLate);
-            case NodeEvent.Held(boolean isHeld) -> lanes.hold(isHeld);
+            case NodeEvent.CpuProbed(boolean isLate) -> lanes.adaptFilesLimit(isLate);
+            case NodeEvent.FilesPaused(boolean isPaused) -> lanes.pauseFiles(isPaused);
             case NodeEvent.DiskChanged(boolean isFull) -> {
                 view.isDiskFull = isFull;
-                touch(replicas.keySet());
+                markDirty(replicas.keySet());
             }
             case NodeEvent.Stopping _ -> {
                 view.isStopping = true;
@@ -104,12 +114,12 @@ final class NodeCore {
                 Math.min(agenda.nextNanos(), chores.nextNanos()));
     }
 
-    Standing.OfNode standing() {
-        return new Standing.OfNode(
+    Status status() {
+        return new Status(
                 view.isCurrent,
-                lanes.isCrowded(Lane.FILES) || view.now < recoveryNanos,
+                lanes.hasBacklog(Lane.FILES) || view.now < recoveryNanos,
                 view.isStopping && agenda.handingOver.isEmpty(),
-                view.asked);
+                view.polledAt);
     }
 
     Optional<ReplicaLife> life(long id) {
@@ -119,93 +129,95 @@ final class NodeCore {
     private void tick(NodeEvent.Tick tick) {
         if (!tick.members().equals(view.members)) {
             view.members = tick.members();
-            touch(replicas.keySet());
+            markDirty(replicas.keySet());
         }
         boolean isPeriod = view.now >= periodNanos;
         periodNanos = isPeriod ? view.after(Agenda.PERIOD) : periodNanos;
         if (isPeriod || view.now >= electionPollNanos()) {
-            polledNanos = view.now;
+            reportsPolledNanos = view.now;
             if (!tick.isIdle()) {
-                node.act(new NodeAction.Poll());
+                node.act(new NodeAction.PollReports());
             }
         }
-        if (agenda.takeNews()) {
+        if (agenda.takeAnnouncement()) {
             node.act(new NodeAction.Announce());
         }
-        if (isPeriod && mayHaveMissed) {
-            mayHaveMissed = false;
-            attempt(this::touchAll);
+        if (isPeriod && areAllDirty) {
+            areAllDirty = false;
+            attempt(this::markAllDirty);
         }
         attempt(() -> chores.tick(tick, isPeriod));
-        each(agenda.alarmed(view.now), Lifecycle::alarm);
-        each(agenda.pass(view.now), Lifecycle::look);
+        each(agenda.takeExpiredAlarms(view.now), Lifecycle::onAlarm);
+        each(agenda.takeBatch(view.now), Lifecycle::poll);
     }
 
-    private void touchAll() {
-        changed(view.all, view.shared);
-        view.idsHere().forEach(this::keep);
-        touch(replicas.keySet());
+    private void markAllDirty() {
+        changed(view.catalogue, view.shared);
+        view.idsHere().forEach(this::register);
+        markDirty(replicas.keySet());
     }
 
     // A node of an earlier version announces no change.
     private long electionPollNanos() {
         boolean isElecting =
-                !agenda.inLine.isEmpty() || (leaderless > 0 && view.now < electionsNanos);
+                !agenda.waitingCandidates.isEmpty() || (leaderless > 0 && view.now < electionsNanos);
         return isElecting && view.reports.values().stream().anyMatch(one -> one.getEpoch() == 0)
-                ? polledNanos + ELECTION_POLL.toNanos()
+                ? reportsPolledNanos + ELECTION_POLL.toNanos()
                 : Long.MAX_VALUE;
     }
 
-    // The node recovers while many replicas lack a leader, unless they stay as they are. With fewer
-    // of them, the turns of the candidates come sooner than their alarms.
+    // The node recovers while many replicas lack a leader, unless their number stalls. With fewer
+    // of them, the candidates' turns come before their alarms.
     private void countLeaderless() {
         int count = agenda.leaderless.size();
         if (count != leaderless) {
             electionsNanos = count > leaderless ? view.after(ELECTIONS) : electionsNanos;
-            recoveryNanos = count > FEW ? view.after(STANDSTILL) : 0;
+            recoveryNanos = count > FEW ? view.after(RECOVERY_STALL) : 0;
             leaderless = count;
-            mostLeaderless = Math.max(mostLeaderless, count);
-            if (count <= mostLeaderless / 2) {
-                mostLeaderless = count;
-                touch(agenda.inLine);
+            maxLeaderless = Math.max(maxLeaderless, count);
+            if (count <= maxLeaderless / 2) {
+                maxLeaderless = count;
+                markDirty(agenda.waitingCandidates);
             }
         }
     }
 
     // After a start the node replays old commands. Acting on those would delete files.
-    private void changed(CatalogueState all, SharedIds shared) {
+    private void changed(CatalogueState catalogue, SharedIds shared) {
         boolean concernsAll =
-                all.getFormat() != view.all.getFormat()
-                        || !AgeClock.of(all).equals(AgeClock.of(view.all))
+                catalogue.getFormat() != view.catalogue.getFormat()
+                        || !AgeClock.of(catalogue).equals(AgeClock.of(view.catalogue))
                         || !shared.equals(view.shared);
-        view.all = all;
+        view.catalogue = catalogue;
         view.shared = shared;
         chores.changed();
         if (view.isCurrent) {
             for (long id : view.index()) {
                 // A deleted partition may have left files that were set aside.
                 if (view.partition(id).map(view::isHere).orElse(true)) {
-                    keep(id);
+                    register(id);
                 }
-                with(id, Lifecycle::touch);
+                with(id, Lifecycle::markDirty);
             }
-            touch(concernsAll ? replicas.keySet() : List.of());
+            markDirty(concernsAll ? replicas.keySet() : List.of());
         }
     }
 
-    // A replica with all records is in sync up to `asked`, so that moves only after its touch.
+    // A caught-up follower counts as in sync as of the last poll of its leader's report. So that
+    // time, in `polledAt`, advances only after the follower has checked the report for new records.
     private void reported(NodeEvent.Reported event) {
         Optional<NodeReport> before = view.report(event.node());
         Optional<NodeReport> now = event.report();
         view.reports.compute(event.node(), (_, _) -> now.orElse(null));
         if (!before.map(NodeCore::condition).equals(now.map(NodeCore::condition))) {
-            touch(replicas.keySet());
+            markDirty(replicas.keySet());
         } else if (now.isPresent()) {
             if (before.orElseThrow().getIsOpening() && !now.get().getIsOpening()) {
-                touch(agenda.standIns);
+                markDirty(agenda.interimLeaders);
             }
-            // An open replica learns nothing from its own report, but for its place in the line.
-            touch(
+            // An open replica learns nothing from its own report, except its place among the
+            // candidates.
+            markDirty(
                     event.groups().stream()
                             .map(Assignments::id)
                             .filter(id -> !event.node().equals(view.self) || isLeaderless(id))
@@ -213,15 +225,15 @@ final class NodeCore {
                             .toList());
         }
         if (now.isPresent()) {
-            view.heard.put(event.node(), view.now);
-            Map<String, Long> asked = new HashMap<>(view.asked);
-            asked.merge(event.node(), event.askedNanos(), Math::max);
-            view.asked = asked;
+            view.lastHeard.put(event.node(), view.now);
+            Map<String, Long> polledAt = new HashMap<>(view.polledAt);
+            polledAt.merge(event.node(), event.polledNanos(), Math::max);
+            view.polledAt = polledAt;
         }
     }
 
     private boolean isLeaderless(long id) {
-        return agenda.inLine.contains(id) || !(life(id).orElse(null) instanceof ReplicaLife.Opened);
+        return agenda.waitingCandidates.contains(id) || !(life(id).orElse(null) instanceof ReplicaLife.Opened);
     }
 
     private static List<?> condition(NodeReport report) {
@@ -237,24 +249,24 @@ final class NodeCore {
         chores.ended(step, result);
         if (step.work() == Chore.LOAD && result instanceof Step.Done) {
             view.isCurrent = true;
-            changed(view.all, view.shared);
+            changed(view.catalogue, view.shared);
         } else if (result instanceof Step.Listed(var ids)) {
             // These partitions were deleted or moved while the node was down.
             for (long id : new TreeSet<>(ids)) {
-                if (PartitionIds.isOwn(view.all, PartitionIds.origin(id)) && keep(id)) {
-                    with(id, Lifecycle::touch);
+                if (PartitionIds.isOwn(view.catalogue, PartitionIds.origin(id)) && register(id)) {
+                    with(id, Lifecycle::markDirty);
                 }
             }
         }
     }
 
     // Returns whether the replica is new to the core.
-    private boolean keep(long id) {
+    private boolean register(long id) {
         return !replicas.containsKey(id) && replicas.put(id, new Lifecycle(id, node)) == null;
     }
 
-    private void touch(Collection<Long> ids) {
-        each(ids, Lifecycle::touch);
+    private void markDirty(Collection<Long> ids) {
+        each(ids, Lifecycle::markDirty);
     }
 
     private void each(Collection<Long> ids, Consumer<Lifecycle> change) {
@@ -267,13 +279,13 @@ final class NodeCore {
             try {
                 change.accept(replica);
             } catch (RuntimeException | Error bug) { // its state is unknown, unlike the others'
-                node.act(new NodeAction.Report(bug));
-                replica.breakDown("a decision about it has failed: " + bug);
+                node.act(new NodeAction.LogBug(bug));
+                replica.takeOutOfService("a decision about it has failed: " + bug);
             }
             if (replica.life() instanceof ReplicaLife.Deleted) {
                 replicas.remove(id);
                 agenda.cancelAlarm(id);
-                agenda.standIns.remove(id);
+                agenda.interimLeaders.remove(id);
                 agenda.handingOver.remove(id);
             }
         }

@@ -21,13 +21,13 @@ sealed interface NodeEvent {
             implements NodeEvent {}
 
     /// The node's catalogue has changed. This comes before the end of a step that has changed it.
-    record CatalogueChanged(CatalogueState all, SharedIds shared) implements NodeEvent {}
+    record CatalogueChanged(CatalogueState catalogue, SharedIds shared) implements NodeEvent {}
 
-    /// A node, which may be this one, has responded to a poll or is down.
+    /// A node, which may be this one, has responded to a poll of its report, or is down.
     ///
-    /// @param report with all replicas, and no older than `askedNanos`; empty if the node is down
+    /// @param report with all replicas, and no older than `polledNanos`; empty if the node is down
     /// @param groups the Raft groups whose replicas differ from the report before
-    record Reported(String node, Optional<NodeReport> report, Set<String> groups, long askedNanos)
+    record Reported(String node, Optional<NodeReport> report, Set<String> groups, long polledNanos)
             implements NodeEvent {}
 
     /// The Raft member of an open replica has another leader, or has woken.
@@ -54,14 +54,14 @@ sealed interface NodeEvent {
     /// Each step ends once, however late.
     record Ended(Step step, Step.Result result) implements NodeEvent {}
 
-    /// The disk has begun or ceased to reject appends, or has another reason to.
+    /// The disk has started or stopped rejecting appends, or rejects them for a new reason.
     record DiskChanged(boolean isFull) implements NodeEvent {}
 
     /// While the node opened many replicas, it has measured whether requests wait for a CPU.
-    record Probed(boolean isLate) implements NodeEvent {}
+    record CpuProbed(boolean isLate) implements NodeEvent {}
 
-    /// While this holds, no step touches a replica's files.
-    record Held(boolean isHeld) implements NodeEvent {}
+    /// While `isPaused` is true, no step touches a replica's files.
+    record FilesPaused(boolean isPaused) implements NodeEvent {}
 
     /// The node is about to stop, and gives up its leaderships.
     record Stopping() implements NodeEvent {}

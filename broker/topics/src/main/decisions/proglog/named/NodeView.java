@@ -17,11 +17,11 @@ final class NodeView {
 
     final String self;
     final Map<String, NodeReport> reports = new HashMap<>(); // of the nodes that are up
-    final Map<String, Long> heard = new HashMap<>(); // when each node has last responded
-    Map<String, Long> asked = Map.of(); // see Standing.OfNode
+    final Map<String, Long> lastHeard = new HashMap<>(); // when each node has last responded
+    Map<String, Long> polledAt = Map.of(); // see NodeCore.Status
     long now;
-    CatalogueState all = CatalogueState.getDefaultInstance();
-    SharedIds shared = SharedIds.of(all);
+    CatalogueState catalogue = CatalogueState.getDefaultInstance();
+    SharedIds shared = SharedIds.of(catalogue);
     List<ClusterNode> members = List.of();
     boolean isCurrent;
     boolean isDiskFull;
@@ -33,11 +33,11 @@ final class NodeView {
         this.self = self;
     }
 
-    /// Indexes the partitions of [#all]. Returns the ids whose entry has changed or is gone.
+    /// Indexes the partitions of [#catalogue]. Returns the ids whose entry has changed or is gone.
     SortedSet<Long> index() {
         // A partition that a half-built index lacks would count as deleted.
-        Map<Long, LogState> next = HashMap.newHashMap(all.getLogsCount());
-        for (LogState partition : all.getLogsMap().values()) {
+        Map<Long, LogState> next = HashMap.newHashMap(catalogue.getLogsCount());
+        for (LogState partition : catalogue.getLogsMap().values()) {
             next.merge(partition.getId(), partition, (one, twin) -> isHere(one) ? one : twin);
         }
         Map<Long, LogState> before = byId;
@@ -80,7 +80,7 @@ final class NodeView {
 
     /// For a node that has never responded, the time begins with the first call.
     boolean isSilentFor(String node, Duration time) {
-        return now - heard.computeIfAbsent(node, _ -> now) > time.toNanos();
+        return now - lastHeard.computeIfAbsent(node, _ -> now) > time.toNanos();
     }
 
     /// The time `delay` from now.

@@ -14,12 +14,12 @@ import proglog.named.v1.LogState;
 /// are down. A follower starts an election when the leader's node is down. Not thread-safe.
 final class OpenReplica {
 
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration BACKOFF = Duration.ofSeconds(1);
     private static final Duration ENTRY_PERIOD = Duration.ofSeconds(1);
-    private static final Duration STEADY = Duration.ofSeconds(5); // before a leader returns
+    private static final Duration STEADY = Duration.ofSeconds(5); // before leadership returns
     private static final Duration QUORUM_PERIOD = Duration.ofMillis(250);
-    private static final Duration FAILURES_APART = Duration.ofSeconds(10);
-    private static final int MOST_FAILURES = 5;
+    private static final Duration FAILURE_WINDOW = Duration.ofSeconds(10);
+    private static final int MAX_FAILURES = 5;
     private static final int FEW_ELECTIONS = 32;
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -33,14 +33,14 @@ final class OpenReplica {
     private Optional<RaftView> seen = Optional.empty();
     private SyncMark sync = SyncMark.NEVER;
     private boolean isOrphaned = true; // it knows of no leader that is alive
-    private boolean isInLine;
+    private boolean isWaitingCandidate;
     private boolean hasBirthright; // see Birth
     private boolean isSettled;
     private boolean hasPassedBarrier; // however late
     private long candidacy = -1; // the term in which it has taken its turn
     private long steadyNanos = NEVER; // the preferred leader has been fit for long enough then
-    private int failures; // of actions, in a series
-    private long failingNanos; // until then a failure continues that series
+    private int failures; // of actions, in a row
+    private long failureWindowNanos; // until then a failure adds to that count
     // No step of each kind begins earlier.
     private long changeNanos;
     private long quorumNanos;
@@ -62,12 +62,12 @@ final class OpenReplica {
                 && Assignments.on(now, view.self).orElseThrow().getTicket() == ticket;
     }
 
-    /// Counts an action that has thrown, and returns whether another look is worth a try. A single
-    /// look may fail because retention or a snapshot has overtaken it.
+    /// Counts an action that has thrown, and returns whether to retry with another poll. A single
+    /// poll may fail because retention or a snapshot has overtaken it.
     boolean mayRetry() {
-        failures = view.now < failingNanos ? failures + 1 : 1;
-        failingNanos = view.after(FAILURES_APART);
-        return failures < MOST_FAILURES;
+        failures = view.now < failureWindowNanos ? failures + 1 : 1;
+        failureWindowNanos = view.after(FAILURE_WINDOW);
+        return failures < MAX_FAILURES;
     }
 
     boolean leads() {
@@ -79,11 +79,11 @@ final class OpenReplica {
     }
 
     /// Whether the replica waits for its turn as a candidate.
-    boolean isInLine() {
-        return isInLine;
+    boolean isWaitingCandidate() {
+        return isWaitingCandidate;
     }
 
-    /// Returns whether the replica has got records since the last look.
+    /// Returns whether the replica has got records since the last poll.
     boolean see(RaftView raft) {
         boolean hasGrown =
                 seen.filter(last -> last.report().getNext() != raft.report().getNext()).isPresent();
@@ -92,7 +92,7 @@ final class OpenReplica {
     }
 
     /// Offers the steps that are due by what it has just [seen][#see], and withdraws the others.
-    /// Returns whether the replica may rest.
+    /// Returns whether the replica may become quiescent.
     boolean decide(LogState partition, Urgency urgency) {
         RaftView raft = seen.orElseThrow();
         replicas = new ReplicaSet(partition, replicas.reports(), replicas.group());
@@ -105,11 +105,11 @@ final class OpenReplica {
                         && raft.leader().filter(leader -> mayLead(leader, term)).isEmpty()
                         && reported.filter(one -> !one.name().equals(view.self)).isEmpty();
         isSettled = true;
-        Optional<Work> stand = stand(raft.latestTerm(), urgency);
+        Optional<Work> campaign = campaign(raft.latestTerm(), urgency);
         Optional<VoterStep> change =
                 leads ? VoterStep.next(replicas, raft.voters(), view::member) : Optional.empty();
         boolean isAdmission = change.orElse(null) instanceof VoterStep.Admit;
-        offer(Lane.ELECTIONS, handOver(leads).or(() -> leads ? checkQuorum() : stand), urgency);
+        offer(Lane.ELECTIONS, handOver(leads).or(() -> leads ? checkQuorum() : campaign), urgency);
         offer(
                 Lane.VOTERS,
                 change.filter(_ -> view.now >= changeNanos).flatMap(this::changeVoters),
@@ -120,7 +120,7 @@ final class OpenReplica {
         return isSettled
                 && change.isEmpty()
                 && !raft.hasWork()
-                && new Rest(replicas, view.self, report(raft).build()).isAllowed();
+                && new QuiescenceRule(replicas, view.self, report(raft).build()).isAllowed();
     }
 
     private void offer(Lane lane, Optional<Work> work, Urgency urgency) {
@@ -136,7 +136,7 @@ final class OpenReplica {
         return its.getIsOpen() && (its.getLeads() || its.getTerm() < term);
     }
 
-    private Optional<Work> stand(long term, Urgency urgency) {
+    private Optional<Work> campaign(long term, Urgency urgency) {
         turns.see(isNew(term) ? 0 : term, view.now);
         List<String> voters = isOrphaned ? Assignments.voters(replicas.partition()) : List.of();
         List<String> orphans =
@@ -144,18 +144,18 @@ final class OpenReplica {
                         .filter(one ->
                                 one.equals(view.self) || replicas.report(one).getIsOrphaned())
                         .toList();
-        isInLine = false;
+        isWaitingCandidate = false;
         if (!orphans.contains(view.self) || orphans.size() * 2 <= voters.size()) {
-            turns.disagree();
+            turns.reset();
             candidacy = -1;
         } else if (candidacy != term && !node.lanes().runs(Lane.ELECTIONS, id)) {
-            isInLine = !takeTurn(voters, orphans, term, urgency);
-            candidacy = isInLine ? -1 : term;
+            isWaitingCandidate = !takeTurn(voters, orphans, term, urgency);
+            candidacy = isWaitingCandidate ? -1 : term;
         }
         boolean isBorn = hasBirthright && isNew(term);
         return candidacy != term
                 ? Optional.empty()
-                : Optional.of(isBorn ? new Step.LeadFirstTerm() : new Step.Stand(term));
+                : Optional.of(isBorn ? new Step.LeadFirstTerm() : new Step.StartElection(term));
     }
 
     // Whether the replica has seen neither an election nor an entry.
@@ -168,24 +168,24 @@ final class OpenReplica {
     // took that turn, the partition would change its leader again a few seconds later.
     private boolean takeTurn(
             List<String> voters, List<String> orphans, long term, Urgency urgency) {
-        List<String> line =
+        List<String> candidates =
                 voters.stream()
                         .filter(one ->
                                 orphans.contains(one)
                                         || (isNew(term) && view.report(one).isPresent()))
                         .toList();
         // The first election waits a turn for such a replica, which would reject all calls.
-        int skipped = line.size() > orphans.size() ? 1 : 0;
+        int skipped = candidates.size() > orphans.size() ? 1 : 0;
         int leaderless = node.agenda().leaderless.size();
         long wait =
                 turns.takeTurn(
-                        skipped + replicas.longestFirst(line).indexOf(view.self),
+                        skipped + replicas.longestFirst(candidates).indexOf(view.self),
                         urgency == Urgency.IN_USE
                                 ? Math.min(leaderless, FEW_ELECTIONS)
                                 : leaderless,
                         view.now);
         if (wait > 0 && wait < node.agenda().period(urgency).toNanos()) {
-            node.agenda().alarm(id, view.now + wait);
+            node.agenda().setAlarm(id, view.now + wait);
         }
         return wait == 0;
     }
@@ -228,9 +228,9 @@ final class OpenReplica {
 
     private Optional<Work> returnLeadership(boolean leads) {
         String preferred = replicas.partition().getCopies(0).getNode();
-        boolean standsIn = leads && !preferred.equals(view.self);
-        boolean mayReturn = standsIn && replicas.isPreferredLeaderSettled();
-        Agenda.put(node.agenda().standIns, id, standsIn && !mayReturn);
+        boolean isInterim = leads && !preferred.equals(view.self);
+        boolean mayReturn = isInterim && replicas.isPreferredLeaderSettled();
+        Agenda.put(node.agenda().interimLeaders, id, isInterim && !mayReturn);
         steadyNanos = mayReturn ? Math.min(steadyNanos, view.after(STEADY)) : NEVER;
         isSettled &= !mayReturn;
         return view.now >= steadyNanos && replicas.successors(view.self).contains(preferred)
@@ -244,20 +244,20 @@ final class OpenReplica {
                 : Optional.empty();
     }
 
-    // On an overloaded node every barrier is late, and so is every look. A replica that has passed
+    // On an overloaded node every barrier is late, and so is every poll. A replica that has passed
     // one barrier, however late, and has all that its leader reports, needs neither to be in sync.
     private Optional<Work> catchUp(RaftView raft, Optional<PartitionLeader> reported) {
-        sync = sync.woken(view.asked);
-        boolean isInSync = sync.isInSync(view.now, view.asked);
+        sync = sync.detached(view.polledAt);
+        boolean isInSync = sync.isInSync(view.now, view.polledAt);
         if (reported.isPresent()) {
             String leader = reported.get().name();
             long end = replicas.report(leader).getNext();
-            long askedNanos = view.asked.getOrDefault(leader, 0L);
+            long polledNanos = view.polledAt.getOrDefault(leader, 0L);
             if (hasPassedBarrier && raft.committed() >= end) {
-                sync = SyncMark.reaching(leader, end, askedNanos);
+                sync = SyncMark.reaching(leader, end, polledNanos);
                 return Optional.empty();
             } else if (isInSync) {
-                sync = sync.following(raft.committed(), end, askedNanos);
+                sync = sync.following(raft.committed(), end, polledNanos);
             }
         }
         return raft.leader()
@@ -265,7 +265,7 @@ final class OpenReplica {
                 .map(_ -> new Step.Barrier(view.now));
     }
 
-    /// Returns whether `step` may have changed Raft, so that a look is due.
+    /// Returns whether `step` may have changed Raft, so that a poll is due.
     boolean ended(Step step, Step.Result result) {
         boolean isDone = result instanceof Step.Done;
         switch (step.work()) {
@@ -274,14 +274,14 @@ final class OpenReplica {
                 hasPassedBarrier = true;
             }
             case Step.Barrier _ -> {}
-            case Step.Stand _, Step.LeadFirstTerm _ -> {
+            case Step.StartElection _, Step.LeadFirstTerm _ -> {
                 candidacy = -1;
                 hasBirthright = false;
             }
             case Step.CheckQuorum _ -> quorumNanos = view.after(QUORUM_PERIOD);
             case Step.ProposeEntry _ -> entryNanos = view.after(ENTRY_PERIOD);
             default -> {
-                changeNanos = isDone ? changeNanos : view.after(AFTER_FAILURE);
+                changeNanos = isDone ? changeNanos : view.after(BACKOFF);
                 steadyNanos = NEVER;
             }
         }
@@ -291,34 +291,34 @@ final class OpenReplica {
         return step.lane() != Lane.BARRIERS;
     }
 
-    /// No look follows until something changes.
-    void rest() {
+    /// No poll follows until something changes.
+    void quiesce() {
         RaftView raft = seen.orElseThrow();
-        sync = sync.resting(raft.leader(), raft.report().getNext());
+        sync = sync.tracking(raft.leader(), raft.report().getNext());
     }
 
     /// Returns whether the leader's reports have kept the replica in sync, and do so no longer.
     boolean losesTrack() {
         boolean isLost =
-                sync.restsOn()
+                sync.trackedLeader()
                         .map(replicas::report)
                         .filter(its -> !its.getLeads() || its.getNext() > sync.target())
                         .isPresent();
-        sync = isLost ? sync.woken(view.asked) : sync;
+        sync = isLost ? sync.detached(view.polledAt) : sync;
         return isLost;
     }
 
     private CopyReport.Builder report(RaftView raft) {
         return raft.report().toBuilder()
                 .setIsOrphaned(isOrphaned)
-                .setIsBehind(!sync.isInSync(view.now, view.asked));
+                .setIsBehind(!sync.isInSync(view.now, view.polledAt));
     }
 
-    /// Before the first look, the replica does not count as open.
-    Standing standing(Urgency raised, boolean isResting) {
+    /// Before the first poll, the replica does not count as open.
+    ReplicaStatus status(Urgency ownUrgency, boolean isQuiescent) {
         CopyReport.Builder report = seen.map(this::report).orElseGet(CopyReport::newBuilder);
-        report.setIsQuiescent(isResting).setUrgency(raised.reported());
-        boolean hasAllPeers = isResting && replicas.missing() == 0;
-        return new Standing(replicas.group(), report.build(), sync, !isResting, hasAllPeers);
+        report.setIsQuiescent(isQuiescent).setUrgency(ownUrgency.reported());
+        boolean hasAllPeers = isQuiescent && replicas.missing() == 0;
+        return new ReplicaStatus(replicas.group(), report.build(), sync, !isQuiescent, hasAllPeers);
     }
 }

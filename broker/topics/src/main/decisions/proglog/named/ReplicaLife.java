@@ -14,7 +14,7 @@ import proglog.named.v1.LogState;
 ///    │ └─ Waiting ◀──────────┘ └───── OnFiles ─────────────────▶ Deleted
 ///    │    until the catalogue changes
 ///    └─── Failed ◀──────────────────── any other step that fails
-///         for 3 s ◀── Close ── Broken ◀── a Close, a Raft member, looks or the core that fail
+///         for 3 s ◀── Close ── Broken ◀── a Close, a Raft member, polls or the core that fail
 /// ```
 sealed interface ReplicaLife {
 
@@ -25,7 +25,7 @@ sealed interface ReplicaLife {
     record Inspected(FileView files) implements ReplicaLife {}
 
     /// The replica could not be opened with `files`.
-    record Corrupt(FileView files, String damage) implements ReplicaLife {}
+    record Corrupt(FileView files, String corruption) implements ReplicaLife {}
 
     /// The replica is fenced, or is leaving without its files. No step is due while the catalogue
     /// has `partition`.
@@ -37,7 +37,7 @@ sealed interface ReplicaLife {
     /// The replica may be open, but is out of service. It is closed at `closeNanos`.
     record Broken(long closeNanos) implements ReplicaLife {}
 
-    /// The replica is closed, and begins anew at `retryNanos`.
+    /// The replica is closed, and starts over at `retryNanos`.
     record Failed(long retryNanos) implements ReplicaLife {}
 
     /// The files are gone, and the core forgets the replica.

@@ -12,8 +12,8 @@ import proglog.named.v1.LogState;
 /// which is that of a partition, or in [Lane#CHORES] the number of the chore. Immutable.
 record Step(Lane lane, long id, Work work) implements NodeAction {
 
-    /// Each kind of step has its own lane, because one kind may wait for another. Most lanes are
-    /// wider than a node has CPUs, because their steps mostly wait for peers.
+    /// Each kind of step has its own lane, because one kind may wait for another. Most lanes run
+    /// more steps at once than a node has CPUs, because their steps mostly wait for peers.
     enum Lane {
         FILES("log-replica", 16, 5),
         CLAIMS("log-claim", 64, 10),
@@ -25,13 +25,13 @@ record Step(Lane lane, long id, Work work) implements NodeAction {
         CHORES("log-chore", Integer.MAX_VALUE, 5);
 
         final String thread;
-        final int width;
-        final long patienceNanos;
+        final int limit;
+        final long stallNanos;
 
-        Lane(String thread, int width, int patienceSeconds) {
+        Lane(String thread, int limit, int stallSeconds) {
             this.thread = thread;
-            this.width = width;
-            this.patienceNanos = Duration.ofSeconds(patienceSeconds).toNanos();
+            this.limit = limit;
+            this.stallNanos = Duration.ofSeconds(stallSeconds).toNanos();
         }
     }
 
@@ -41,8 +41,8 @@ record Step(Lane lane, long id, Work work) implements NodeAction {
     /// Changes the files of a closed replica, and ends as [Found].
     ///
     /// @param partition empty if it is deleted
-    /// @param damage for the server log
-    record OnFiles(FileChange change, Optional<LogState> partition, String damage)
+    /// @param corruption for the server log
+    record OnFiles(FileChange change, Optional<LogState> partition, String corruption)
             implements Work {}
 
     /// What [OnFiles] does. Files that are *kept* stay until an operator deletes them, and files
@@ -87,10 +87,10 @@ record Step(Lane lane, long id, Work work) implements NodeAction {
 
     /// Makes the replica a candidate unless it is past `term`. The step keeps its place in the lane
     /// until the replica knows a leader, or for two seconds.
-    record Stand(long term) implements Work {}
+    record StartElection(long term) implements Work {}
 
     /// Makes the replica the leader of term 1 without an election, unless it has left that term. It
-    /// keeps its place in the lane like [Stand]. Only a [Birth] allows it.
+    /// keeps its place in the lane like [StartElection]. Only a [Birth] allows it.
     record LeadFirstTerm() implements Work {}
 
     /// Makes the leader step down if no majority has responded within `silence`.
@@ -134,7 +134,7 @@ record Step(Lane lane, long id, Work work) implements NodeAction {
 
     record Found(FileView files) implements Result {}
 
-    record Corrupt(FileView files, String damage) implements Result {}
+    record Corrupt(FileView files, String corruption) implements Result {}
 
     /// The partitions of which the node has files.
     record Listed(List<Long> ids) implements Result {}

@@ -12,24 +12,24 @@ import java.util.Optional;
 /// flapping. A replica that has passed any barrier is also in sync by having all that the leader
 /// reports, and stays so for as long as the leader reports no more.
 ///
-/// @param since when it last had all that the leader had; empty until it has caught up
+/// @param caughtUpAt when it last had all that the leader had; empty until it has caught up
 /// @param target the offset to reach next
-/// @param restsOn the leader, if its unchanged reports keep the replica in sync
-record SyncMark(Optional<Long> since, long target, Optional<String> restsOn) {
+/// @param trackedLeader the leader, if its unchanged reports keep the replica in sync
+record SyncMark(Optional<Long> caughtUpAt, long target, Optional<String> trackedLeader) {
 
     static final SyncMark NEVER = new SyncMark(Optional.empty(), 0, Optional.empty());
 
     private static final long JOIN_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long MAX_LAG_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /// @param asked as in [Standing.OfNode]
-    boolean isInSync(long nanos, Map<String, Long> asked) {
-        return woken(asked).since.filter(then -> nanos - then <= MAX_LAG_NANOS).isPresent();
+    /// @param polledAt as in [NodeCore.Status]
+    boolean isInSync(long nanos, Map<String, Long> polledAt) {
+        return detached(polledAt).caughtUpAt.filter(then -> nanos - then <= MAX_LAG_NANOS).isPresent();
     }
 
     SyncMark afterBarrier(long beganNanos, long nanos) {
         return nanos - beganNanos <= JOIN_NANOS
-                ? new SyncMark(Optional.of(beganNanos), target, restsOn)
+                ? new SyncMark(Optional.of(beganNanos), target, trackedLeader)
                 : this;
     }
 
@@ -44,17 +44,17 @@ record SyncMark(Optional<Long> since, long target, Optional<String> restsOn) {
         return new SyncMark(Optional.of(nanos), leadersEnd, Optional.of(leader));
     }
 
-    SyncMark resting(Optional<String> leader, long end) {
-        return new SyncMark(since, end, leader);
+    SyncMark tracking(Optional<String> leader, long end) {
+        return new SyncMark(caughtUpAt, end, leader);
     }
 
-    /// The mark that later reports no longer move.
-    SyncMark woken(Map<String, Long> asked) {
-        return restsOn.map(leader -> at(asked.getOrDefault(leader, Long.MIN_VALUE), target))
+    /// A mark that no longer tracks the leader's reports, and keeps the time of the last one.
+    SyncMark detached(Map<String, Long> polledAt) {
+        return trackedLeader.map(leader -> at(polledAt.getOrDefault(leader, Long.MIN_VALUE), target))
                 .orElse(this);
     }
 
     private SyncMark at(long nanos, long next) {
-        return new SyncMark(since.map(then -> Math.max(then, nanos)), next, Optional.empty());
+        return new SyncMark(caughtUpAt.map(then -> Math.max(then, nanos)), next, Optional.empty());
     }
 }

@@ -11,7 +11,7 @@ enum Urgency {
     BEGUN(0),
     /// A client has asked for the partition's topic, and has found no leader.
     ASKED(1),
-    /// Records were appended since the partition last rested, or a call waits for this very
+    /// Records were appended since the partition was last quiescent, or a call waits for this very
     /// partition.
     IN_USE(2);
 

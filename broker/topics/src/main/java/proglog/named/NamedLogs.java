@@ -99,8 +99,8 @@ public final class NamedLogs implements AutoCloseable {
     /// Opens no replica until the result has run. A starting node first opens its ports: on busy
     /// CPUs, the threads of its replicas would delay that one thread for most of the recovery.
     public Runnable holdReplicas() {
-        link.post(new NodeEvent.Held(true));
-        return () -> link.post(new NodeEvent.Held(false));
+        link.post(new NodeEvent.FilesPaused(true));
+        return () -> link.post(new NodeEvent.FilesPaused(false));
     }
 
     /// Starts to host the replicas that belong on this node, at most `maxReplicas`. Returns the

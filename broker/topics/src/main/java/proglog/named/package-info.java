@@ -22,9 +22,9 @@
 /// ```
 ///
 /// Heartbeats of many groups would keep an idle node busy, so they are rare, and an idle partition
-/// has none ([Rest]). Instead each node asks every other node what has changed ([NodeStatuses]),
-/// and a replica begins an election when a majority of the replicas reports that the leader is
-/// gone. [Lanes] limit how many such steps run at once.
+/// has none ([QuiescenceRule]). Instead each node asks every other node what has changed
+/// ([NodeStatuses]), and a replica begins an election when a majority of the replicas reports that
+/// the leader is gone. [Lanes] limit how many such steps run at once.
 ///
 /// A replica uses its [SyncMark] to decide whether it keeps up, and reports that. [ReplicaSet]
 /// derives the ISR from the reports, and [Readiness] derives the node's health check.

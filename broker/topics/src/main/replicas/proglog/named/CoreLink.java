@@ -14,15 +14,15 @@ import java.util.function.Supplier;
 import proglog.BackgroundFailures;
 
 /// What other threads share with the [Reconciler]'s: the events that they have for the core, and
-/// the [Standing]s that it has published. Thread-safe.
+/// the [ReplicaStatus]es that it has published. Thread-safe.
 final class CoreLink {
 
     private final long originNanos = System.nanoTime();
     private final BlockingQueue<Supplier<Optional<NodeEvent>>> events = new LinkedBlockingQueue<>();
     private final Set<NodeEvent> waiting = ConcurrentHashMap.newKeySet();
-    private final Map<Long, Standing> standings = new ConcurrentHashMap<>();
+    private final Map<Long, ReplicaStatus> statuses = new ConcurrentHashMap<>();
     private final Set<Long> awake = ConcurrentHashMap.newKeySet();
-    private volatile Standing.OfNode ofNode = new Standing.OfNode(false, false, false, Map.of());
+    private volatile NodeCore.Status ofNode = new NodeCore.Status(false, false, false, Map.of());
 
     /// The core's time for the time `nanos` of [System#nanoTime].
     long time(long nanos) {
@@ -60,40 +60,41 @@ final class CoreLink {
                 event -> BackgroundFailures.attempt("logs", () -> event.get().ifPresent(handler)));
     }
 
-    /// The replica is reported as it is from now on, although the core looks at it only later.
+    /// The replica is reported as it is from now on, although the core polls it only later.
     void woke(long id) {
         awake.add(id);
         postOnce(new NodeEvent.RaftChanged(id));
     }
 
-    /// Returns the former standing.
-    Optional<Standing> publish(long id, Optional<Standing> now) {
-        Agenda.put(awake, id, now.filter(Standing::isAwake).isPresent());
+    /// Returns the former status.
+    Optional<ReplicaStatus> publish(long id, Optional<ReplicaStatus> now) {
+        Agenda.put(awake, id, now.filter(ReplicaStatus::isAwake).isPresent());
         return Optional.ofNullable(
-                now.isPresent() ? standings.put(id, now.get()) : standings.remove(id));
+                now.isPresent() ? statuses.put(id, now.get()) : statuses.remove(id));
     }
 
-    void publish(Standing.OfNode now) {
+    void publish(NodeCore.Status now) {
         ofNode = now;
     }
 
-    Optional<Standing> standing(long id) {
-        return Optional.ofNullable(standings.get(id));
+    Optional<ReplicaStatus> status(long id) {
+        return Optional.ofNullable(statuses.get(id));
     }
 
-    Standing.OfNode ofNode() {
+    NodeCore.Status ofNode() {
         return ofNode;
     }
 
-    /// The replicas that do not rest, as they change.
+    /// The replicas that are not quiescent, as they change.
     Set<Long> awake() {
         return awake;
     }
 
     boolean isInSync(long id) {
-        Map<String, Long> asked = ofNode.asked(); // first: a rest ends before these times move
-        return standing(id)
-                .filter(one -> one.sync().isInSync(time(System.nanoTime()), asked))
+        // Read first: a mark stops tracking its leader before these times advance.
+        Map<String, Long> polledAt = ofNode.polledAt();
+        return status(id)
+                .filter(one -> one.sync().isInSync(time(System.nanoTime()), polledAt))
                 .isPresent();
     }
 }

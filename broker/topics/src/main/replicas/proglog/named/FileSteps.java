@@ -41,7 +41,7 @@ record FileSteps(ReplicaContext node, ReplicaFiles files) {
                                 + " the disk: {}",
                         name,
                         files.aside(),
-                        step.damage());
+                        step.corruption());
             }
             case SET_ASIDE_FORMER -> {
                 files.setAside();

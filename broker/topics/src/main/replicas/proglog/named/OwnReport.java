@@ -12,7 +12,7 @@ import proglog.named.v1.NodeReport;
 import proglog.named.v1.ReportRequest;
 
 /// What this node says about itself and its replicas. Only a replica that is awake, or whose
-/// [Standing] has changed, is asked again. Thread-safe.
+/// [ReplicaStatus] has changed, is asked again. Thread-safe.
 final class OwnReport {
 
     private static final Duration FRESH = Duration.ofMillis(200);
@@ -33,24 +33,24 @@ final class OwnReport {
     }
 
     /// For the reconciler's thread.
-    void publish(long id, Optional<Standing> standing) {
-        Optional<String> before = link.publish(id, standing).map(Standing::group);
-        if (before.isPresent() && !before.equals(standing.map(Standing::group))) {
+    void publish(long id, Optional<ReplicaStatus> status) {
+        Optional<String> before = link.publish(id, status).map(ReplicaStatus::group);
+        if (before.isPresent() && !before.equals(status.map(ReplicaStatus::group))) {
             brief.remove(before.get());
             detailed.remove(before.get());
         }
-        Agenda.put(staleDetails, id, standing.isPresent());
+        Agenda.put(staleDetails, id, status.isPresent());
         refresh(brief, id, false);
     }
 
     private void refresh(ReportJournal journal, long id, boolean isDetailed) {
-        Optional<String> group = link.standing(id).map(Standing::group);
+        Optional<String> group = link.status(id).map(ReplicaStatus::group);
         if (group.isPresent()) {
             // Details may wait for the replica, which must not hold up the reconciler.
             Optional<CopyReport> details =
                     isDetailed ? Optional.of(report(id, true)) : Optional.empty();
             journal.put(group.get(), () -> details.orElseGet(() -> report(id, false)));
-            if (!group.equals(link.standing(id).map(Standing::group))) { // removed meanwhile
+            if (!group.equals(link.status(id).map(ReplicaStatus::group))) { // removed meanwhile
                 journal.remove(group.get());
             }
         }
@@ -59,7 +59,7 @@ final class OwnReport {
     private CopyReport report(long id, boolean isDetailed) {
         return open.find(id)
                 .map(replica -> report(replica, isDetailed))
-                .or(() -> link.standing(id).map(Standing::report).filter(one -> !one.getIsOpen()))
+                .or(() -> link.status(id).map(ReplicaStatus::report).filter(one -> !one.getIsOpen()))
                 .orElse(CopyReport.getDefaultInstance());
     }
 

@@ -97,8 +97,8 @@ final class Readiness {
         return waiting.isEmpty() ? Optional.empty() : Optional.of(summary(waiting));
     }
 
-    // The partitions about which there may be something to say. A replica rests only when it votes,
-    // has caught up and has a leader.
+    // The partitions about which there may be something to say. A replica is quiescent only when it
+    // votes, has caught up and has a leader.
     private List<LogState> suspects(CatalogueState all, Set<Long> held, boolean areFresh) {
         List<LogState> suspects = new ArrayList<>();
         for (LogState partition : all.getLogsMap().values()) {
@@ -107,7 +107,7 @@ final class Readiness {
                 held.add(partition.getId());
             }
             if (open.isPresent()
-                    && standing(partition).filter(Standing::hasAllPeers).isPresent()
+                    && status(partition).filter(ReplicaStatus::hasAllPeers).isPresent()
                     && areFresh) {
                 reliedOn.put(partition.getId(), partition.getGeneration());
             } else {
@@ -118,8 +118,8 @@ final class Readiness {
         return suspects;
     }
 
-    private Optional<Standing> standing(LogState partition) {
-        return node.link().standing(partition.getId());
+    private Optional<ReplicaStatus> status(LogState partition) {
+        return node.link().status(partition.getId());
     }
 
     private Optional<String> reason(ReplicaSet replicas, CopyState own) {
@@ -147,8 +147,8 @@ final class Readiness {
     }
 
     private Optional<String> lack(ReplicaSet replicas, CopyState own) {
-        Optional<Standing> open =
-                reconciler.open(replicas.partition()).flatMap(_ -> standing(replicas.partition()));
+        Optional<ReplicaStatus> open =
+                reconciler.open(replicas.partition()).flatMap(_ -> status(replicas.partition()));
         CopyReport report = replicas.report(node.name());
         // The check `disk` reports an obstacle of the whole node.
         boolean isStalled =
@@ -159,7 +159,7 @@ final class Readiness {
         // An election, however long, leaves a replica that has caught up as good as it was.
         boolean isGood =
                 node.link().isInSync(replicas.partition().getId())
-                        || (open.get().sync().since().isPresent()
+                        || (open.get().sync().caughtUpAt().isPresent()
                                 && reports.areFresh()
                                 && !replicas.lags(node.name()));
         if (isGood && Assignments.votes(own)) {

@@ -64,7 +64,7 @@ final class Reconciler {
                 BackgroundFailures.report("logs", failure);
                 Thread.sleep(Agenda.PERIOD);
             }
-            link.publish(core.standing());
+            link.publish(core.status());
         }
     }
 
@@ -129,14 +129,14 @@ final class Reconciler {
             case NodeAction.Quiesce(long id, var idle) ->
                     inService(id).map(one -> one.quiesce(idle)).ifPresent(this::handle);
             case NodeAction.Wake(long id) -> inService(id).ifPresent(Replica::wake);
-            case NodeAction.Publish(long id, var standing) -> report.publish(id, standing);
+            case NodeAction.Publish(long id, var status) -> report.publish(id, status);
             case NodeAction.Warn(long id, var problem) ->
                     logger.warn(
                             "the replica in {} has failed, retrying: {}",
                             ReplicaFiles.of(node.data(), id).directory(),
                             problem);
-            case NodeAction.Report(var bug) -> BackgroundFailures.report("logs", bug);
-            case NodeAction.Poll _ -> node.reports().poll();
+            case NodeAction.LogBug(var bug) -> BackgroundFailures.report("logs", bug);
+            case NodeAction.PollReports _ -> node.reports().poll();
             case NodeAction.Announce _ -> node.reports().announce();
         }
     }
@@ -150,7 +150,7 @@ final class Reconciler {
         return open.all();
     }
 
-    /// The open replicas that do not rest.
+    /// The open replicas that are not quiescent.
     List<Replica> awake() {
         return link.awake().stream().flatMap(id -> open.find(id).stream()).toList();
     }

@@ -349,7 +349,7 @@ final class Replica implements AutoCloseable {
     }
 
     private boolean isOrphaned() {
-        return node.link().standing(id()).map(Standing::isOrphaned).orElse(true);
+        return node.link().status(id()).map(ReplicaStatus::isOrphaned).orElse(true);
     }
 
     private CopyReport.Builder report(Leadership now) {
@@ -373,7 +373,7 @@ final class Replica implements AutoCloseable {
     CopyReport report(boolean isDetailed) {
         CopyReport.Builder report = report(raft.leadership());
         report.setIsOrphaned(isOrphaned()).setIsBehind(!node.link().isInSync(id()));
-        node.link().standing(id()).ifPresent(one -> report.setUrgency(one.report().getUrgency()));
+        node.link().status(id()).ifPresent(one -> report.setUrgency(one.report().getUrgency()));
         try {
             if (isDetailed) {
                 TransactionReports.report(partition.transactions(), report);

@@ -90,7 +90,7 @@ final class Steps {
             // This thread queues up behind the node's requests, which run on virtual threads.
             Thread probe = Thread.ofVirtual().name(step.lane().thread).start(() -> {});
             Uninterruptibles.joinUninterruptibly(probe, LATE);
-            node.link().post(new NodeEvent.Probed(probe.isAlive()));
+            node.link().post(new NodeEvent.CpuProbed(probe.isAlive()));
         }
     }
 
@@ -135,7 +135,7 @@ final class Steps {
                                     node.link().ofNode().isOpening(),
                                     () -> ReplicaFiles.syncRoot(node.data()));
             case Step.Close _ -> open.close(step.id());
-            case Step.Stand(long term) -> stand(raft(replica), term);
+            case Step.StartElection(long term) -> startElection(raft(replica), term);
             case Step.LeadFirstTerm _ -> elect(raft(replica), 1, JRaftGroups::leadFirstTerm);
             case Step.CheckQuorum(var silence) -> JRaftGroups.checkQuorum(raft(replica), silence);
             case Step.Transfer(var successors) -> await(transfer(raft(replica), successors));
@@ -196,7 +196,7 @@ final class Steps {
                                 new LogUnavailableException("no replica can become the leader")));
     }
 
-    private static void stand(Consensus<?> raft, long term) {
+    private static void startElection(Consensus<?> raft, long term) {
         if (JRaftGroups.term(raft) == term) {
             elect(raft, term + 1, _ -> JRaftGroups.standForElection(raft, term));
         }
@@ -255,7 +255,7 @@ final class Steps {
 
     /// With a thread for each replica, the process would take many seconds to exit.
     void close() {
-        for (int thread = 0; thread < Lane.FILES.width; thread++) {
+        for (int thread = 0; thread < Lane.FILES.limit; thread++) {
             forFiles.execute(open::close);
         }
         forOthers.shutdown();

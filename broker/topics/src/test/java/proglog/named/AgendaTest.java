@@ -20,42 +20,42 @@ final class AgendaTest {
 
     @Test
     void aPartitionInUsePassesTheOthersAndThoseKeepTheirPlaces() {
-        LongStream.range(0, 100).forEach(id -> agenda.add(id, false));
-        assertThat(agenda.pass(0)).hasSize(Agenda.PASS).startsWith(0L, 1L);
+        LongStream.range(0, 100).forEach(id -> agenda.markDirty(id, false));
+        assertThat(agenda.takeBatch(0)).hasSize(Agenda.BATCH_SIZE).startsWith(0L, 1L);
 
-        agenda.add(64, false);
-        agenda.add(99, true);
-        agenda.add(99, false);
+        agenda.markDirty(64, false);
+        agenda.markDirty(99, true);
+        agenda.markDirty(99, false);
 
         assertThat(agenda.nextNanos()).isZero();
-        assertThat(agenda.pass(0)).startsWith(99L, 64L, 65L).endsWith(98L);
+        assertThat(agenda.takeBatch(0)).startsWith(99L, 64L, 65L).endsWith(98L);
         assertThat(agenda.nextNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
     void onlyTheLatestAlarmOfAPartitionCountsAndOnlyOnce() {
-        agenda.alarm(1, 10);
-        agenda.alarm(1, 30);
-        agenda.alarm(2, 20);
-        agenda.alarm(3, 5);
+        agenda.setAlarm(1, 10);
+        agenda.setAlarm(1, 30);
+        agenda.setAlarm(2, 20);
+        agenda.setAlarm(3, 5);
         agenda.cancelAlarm(3);
 
         assertThat(agenda.nextNanos()).isEqualTo(20);
-        assertThat(agenda.alarmed(29)).containsExactly(2L);
-        assertThat(agenda.alarmed(30)).containsExactly(1L);
-        assertThat(agenda.alarmed(99)).isEmpty();
+        assertThat(agenda.takeExpiredAlarms(29)).containsExactly(2L);
+        assertThat(agenda.takeExpiredAlarms(30)).containsExactly(1L);
+        assertThat(agenda.takeExpiredAlarms(99)).isEmpty();
     }
 
     @Test
     void aFewReplicasWaitForNoBatch() {
         open(8);
-        agenda.addNews(false);
-        agenda.add(1, false);
-        assertThat(agenda.takeNews()).isTrue();
-        assertThat(agenda.takeNews()).isFalse();
-        assertThat(agenda.pass(0)).containsExactly(1L);
+        agenda.requestAnnouncement(false);
+        agenda.markDirty(1, false);
+        assertThat(agenda.takeAnnouncement()).isTrue();
+        assertThat(agenda.takeAnnouncement()).isFalse();
+        assertThat(agenda.takeBatch(0)).containsExactly(1L);
 
-        agenda.add(1, false);
+        agenda.markDirty(1, false);
 
         assertThat(agenda.nextNanos()).isEqualTo(2 * MILLI);
     }
@@ -63,27 +63,27 @@ final class AgendaTest {
     @Test
     void manyReplicasAreAnnouncedTogetherWhenTheirStepsHaveEnded() {
         open(9);
-        agenda.addNews(false);
-        agenda.add(1, false);
-        assertThat(agenda.takeNews()).isFalse();
-        assertThat(agenda.pass(0)).containsExactly(1L);
-        agenda.add(1, false);
-        assertThat(agenda.pass(99 * MILLI)).isEmpty();
-        assertThat(agenda.pass(100 * MILLI)).containsExactly(1L);
+        agenda.requestAnnouncement(false);
+        agenda.markDirty(1, false);
+        assertThat(agenda.takeAnnouncement()).isFalse();
+        assertThat(agenda.takeBatch(0)).containsExactly(1L);
+        agenda.markDirty(1, false);
+        assertThat(agenda.takeBatch(99 * MILLI)).isEmpty();
+        assertThat(agenda.takeBatch(100 * MILLI)).containsExactly(1L);
 
         lanes.cancel(Lane.FILES, 0);
 
         assertThat(agenda.nextNanos()).isZero();
-        assertThat(agenda.takeNews()).isTrue();
+        assertThat(agenda.takeAnnouncement()).isTrue();
     }
 
     @Test
-    void aPartitionInUseIsAnnouncedAtOnceAndLookedAtTwiceASecond() {
+    void aPartitionInUseIsAnnouncedAtOnceAndPolledTwiceASecond() {
         open(1000);
         LongStream.range(0, 1000).forEach(agenda.awake::add);
-        agenda.addNews(true);
+        agenda.requestAnnouncement(true);
 
-        assertThat(agenda.takeNews()).isTrue();
+        assertThat(agenda.takeAnnouncement()).isTrue();
         assertThat(agenda.period(Urgency.IN_USE)).hasMillis(500);
         assertThat(agenda.period(Urgency.ASKED)).hasMillis(1500);
     }

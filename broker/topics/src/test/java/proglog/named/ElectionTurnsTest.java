@@ -43,7 +43,7 @@ final class ElectionTurnsTest {
         ElectionTurns turns = openedIn(0);
         assertThat(stands(turns, 0, 0, 50)).containsExactly(0);
         turns.see(1, nanos(50));
-        turns.disagree();
+        turns.reset();
         turns.see(1, nanos(5000));
 
         assertThat(stands(turns, 0, 5000, 6000)).containsExactly(5200);
@@ -70,7 +70,7 @@ final class ElectionTurnsTest {
     void theTurnsBeginAgainAfterALeaderWasFound() {
         ElectionTurns turns = openedIn(4);
         assertThat(stands(turns, 1, 0, 4000)).containsExactly(900, 3700);
-        turns.disagree();
+        turns.reset();
 
         assertThat(stands(turns, 1, 5000, 6000)).containsExactly(5900);
     }

@@ -46,13 +46,13 @@ final class LanesTest {
     }
 
     @Test
-    void slowElectionsHalveTheirLaneOnceAndQuickOnesWidenIt() {
+    void slowElectionsHalveTheirLimitOnceAndQuickOnesRaiseIt() {
         offer(Lane.ELECTIONS, Urgency.NONE, 1, 200);
         long second = 1_000_000_000;
         long now = 0;
-        for (int width : List.of(32, 16, 8, 4, 2, 2)) {
+        for (int limit : List.of(32, 16, 8, 4, 2, 2)) {
             List<Long> ids = begin(now);
-            assertThat(ids).hasSize(width);
+            assertThat(ids).hasSize(limit);
             now += second;
             for (long id : ids) {
                 end(id, now);
@@ -93,13 +93,13 @@ final class LanesTest {
     }
 
     @Test
-    void aHeldLaneBeginsItsStepsOnlyAfterItsRelease() {
-        lanes.hold(true);
+    void aPausedLaneBeginsItsStepsOnlyAfterItResumes() {
+        lanes.pauseFiles(true);
         offer(Lane.FILES, Urgency.IN_USE, 1, 1);
         offer(Lane.ELECTIONS, Urgency.NONE, 2, 1);
         assertThat(begin(0)).containsExactly(2L);
 
-        lanes.hold(false);
+        lanes.pauseFiles(false);
 
         assertThat(begin(0)).containsExactly(1L);
     }
@@ -107,21 +107,21 @@ final class LanesTest {
     @ParameterizedTest
     @EnumSource(names = {"CLAIMS", "ELECTIONS", "VOTERS", "BALANCE", "ENTRIES"})
     void stepsThatHangStopNoOthers(Lane lane) {
-        offer(lane, Urgency.NONE, 0, 3 * lane.width);
+        offer(lane, Urgency.NONE, 0, 3 * lane.limit);
 
-        assertThat(begin(0)).hasSize(lane.width);
-        assertThat(begin(lane.patienceNanos - 1)).isEmpty();
-        assertThat(begin(lane.patienceNanos)).hasSize(lane.width);
+        assertThat(begin(0)).hasSize(lane.limit);
+        assertThat(begin(lane.stallNanos - 1)).isEmpty();
+        assertThat(begin(lane.stallNanos)).hasSize(lane.limit);
     }
 
     @Test
     void moreReplicasOpenAtOnceUntilRequestsWaitForACpu() {
         offer(Lane.FILES, Urgency.NONE, 0, 100);
-        IntStream.range(0, 50).forEach(_ -> lanes.adapt(false));
+        IntStream.range(0, 50).forEach(_ -> lanes.adaptFilesLimit(false));
         List<Long> first = begin(0);
         assertThat(first).hasSize(16);
 
-        lanes.adapt(true);
+        lanes.adaptFilesLimit(true);
         first.forEach(this::end);
 
         assertThat(begin(0)).hasSize(8);

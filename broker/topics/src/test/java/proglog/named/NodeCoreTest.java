@@ -39,10 +39,10 @@ final class NodeCoreTest {
 
     private final NodeCore core = new NodeCore("a", Duration.ofSeconds(1), Duration.ZERO, 2);
     private final CatalogueState.Builder all = CatalogueState.newBuilder().setPlacement(1);
-    private final Map<Long, Standing> standings = new HashMap<>();
+    private final Map<Long, ReplicaStatus> statuses = new HashMap<>();
     private final List<Step> running = new ArrayList<>();
     private final List<NodeAction> others = new ArrayList<>();
-    private final List<Long> looks = new ArrayList<>();
+    private final List<Long> polls = new ArrayList<>();
     private final CopyReport.Builder raft = CopyReport.newBuilder().setIsOpen(true).setTerm(4);
     private Optional<String> leader = Optional.empty();
     private Predicate<NodeAction> throwing = _ -> false;
@@ -60,14 +60,14 @@ final class NodeCoreTest {
             switch (action) {
                 case Step step -> running.add(step);
                 case NodeAction.Observe(var partition) -> {
-                    looks.add(partition.getId());
+                    polls.add(partition.getId());
                     var view = new RaftView(raft.build(), leader, term, 0, NODES, false);
                     feed(new NodeEvent.Observed(partition.getId(), view));
                 }
                 case NodeAction.Quiesce(long id, _) ->
                         feed(new NodeEvent.Quiesced(id, true, alarm));
-                case NodeAction.Publish(long id, var standing) ->
-                        standings.compute(id, (_, _) -> standing.orElse(null));
+                case NodeAction.Publish(long id, var status) ->
+                        statuses.compute(id, (_, _) -> status.orElse(null));
                 default -> others.add(action);
             }
         }
@@ -138,12 +138,12 @@ final class NodeCoreTest {
         return CopyReport.newBuilder().setIsOpen(true).setTerm(4).setLastIndex(0);
     }
 
-    private Standing standing() {
-        return Objects.requireNonNull(standings.get(1L));
+    private ReplicaStatus status() {
+        return Objects.requireNonNull(statuses.get(1L));
     }
 
-    // The partitions rest under the leader `name`.
-    private void rest(int partitions, String name, NodeReport.Builder ofB, String... nodes) {
+    // The partitions become quiescent under the leader `name`.
+    private void quiesce(int partitions, String name, NodeReport.Builder ofB, String... nodes) {
         leader = Optional.of(name);
         raft.setLeads(name.equals("a"));
         open(partitions, nodes);
@@ -156,12 +156,12 @@ final class NodeCoreTest {
         pass(200);
         end(Step.Barrier.class, new Step.Done());
         pass(2000);
-        assertThat(standings.values()).noneMatch(Standing::isAwake);
-        looks.clear();
+        assertThat(statuses.values()).noneMatch(ReplicaStatus::isAwake);
+        polls.clear();
     }
 
-    private void rest(int partitions, String name) {
-        rest(partitions, name, NodeReport.newBuilder(), "a", "b", "c");
+    private void quiesce(int partitions, String name) {
+        quiesce(partitions, name, NodeReport.newBuilder(), "a", "b", "c");
     }
 
     @Test
@@ -173,27 +173,27 @@ final class NodeCoreTest {
         end(Step.Barrier.class, new Step.Done());
         pass(6000);
         end(Step.Barrier.class, new Step.Done());
-        assertThat(standing().report().getIsBehind()).as("it lacks a record").isTrue();
+        assertThat(status().report().getIsBehind()).as("it lacks a record").isTrue();
 
-        reports("b", report(peer().setLeads(true)), standing().group());
+        reports("b", report(peer().setLeads(true)), status().group());
         pass(200);
 
-        assertThat(standing().report().getIsBehind()).isFalse();
+        assertThat(status().report().getIsBehind()).isFalse();
         assertThat(running).isEmpty();
     }
 
     @Test
-    void aReplicaThatWaitsForItsLookStaysInSyncUntilItsLeaderReportsMore() {
-        rest(1, "b");
+    void aReplicaThatWaitsForItsPollStaysInSyncUntilItsLeaderReportsMore() {
+        quiesce(1, "b");
         feed(new NodeEvent.RaftChanged(1));
         now += 60_000 * MILLI;
         reports("b", report(peer().setLeads(true)));
-        assertThat(standing().sync().isInSync(now, core.standing().asked())).isTrue();
+        assertThat(status().sync().isInSync(now, core.status().polledAt())).isTrue();
 
         now += 11_000 * MILLI;
-        reports("b", report(peer().setLeads(true).setNext(1)), standing().group());
+        reports("b", report(peer().setLeads(true).setNext(1)), status().group());
 
-        assertThat(standing().sync().isInSync(now, core.standing().asked())).isFalse();
+        assertThat(status().sync().isInSync(now, core.status().polledAt())).isFalse();
     }
 
     @Test
@@ -205,7 +205,7 @@ final class NodeCoreTest {
         pass(5000);
 
         assertThat(works()).containsExactly(Chore.LOAD);
-        assertThat(core.standing().isCurrent()).isFalse();
+        assertThat(core.status().isCurrent()).isFalse();
     }
 
     @Test
@@ -231,7 +231,7 @@ final class NodeCoreTest {
         assertThat(running).isEmpty();
         pass(1);
         end(Step.OnFiles.class, new Step.Found(CLAIMED));
-        assertThat(standing().report().getProblem()).isEqualTo("no space");
+        assertThat(status().report().getProblem()).isEqualTo("no space");
 
         end(Step.Open.class, new Step.Failed("no space"));
 
@@ -239,14 +239,14 @@ final class NodeCoreTest {
     }
 
     @Test
-    void aRaftMemberThatFailsIsClosedWithoutALookAndOpenedAgain() {
-        rest(1, "b");
+    void aRaftMemberThatFailsIsClosedWithoutAPollAndOpenedAgain() {
+        quiesce(1, "b");
         feed(new NodeEvent.RaftFailed(1, "its disk is gone"));
         feed(new NodeEvent.ActionFailed(1, "the log is closed"));
         pass(0);
-        assertThat(standing().report().getProblem()).isEqualTo("its disk is gone");
+        assertThat(status().report().getProblem()).isEqualTo("its disk is gone");
         end(Step.Close.class, new Step.Done());
-        assertThat(looks).isEmpty();
+        assertThat(polls).isEmpty();
 
         opensAfterAPause();
     }
@@ -258,7 +258,7 @@ final class NodeCoreTest {
         end(Step.OnFiles.class, new Step.Found(CLAIMED));
         end(Step.Open.class, new Step.Done());
         pass(1);
-        assertThat(standing().report().getProblem()).isEmpty();
+        assertThat(status().report().getProblem()).isEmpty();
     }
 
     @Test
@@ -270,13 +270,13 @@ final class NodeCoreTest {
         end(Step.Open.class, new Step.Done());
         end(Step.Close.class, new Step.Done());
 
-        assertThat(standing().report().getProblem()).isEqualTo("its disk is gone");
+        assertThat(status().report().getProblem()).isEqualTo("its disk is gone");
         opensAfterAPause();
     }
 
     @Test
     void noStepTouchesTheFilesUntilACloseHasSucceeded() {
-        rest(1, "b");
+        quiesce(1, "b");
         put(1, "b");
         end(Step.Close.class, new Step.Failed("no thread"));
         pass(2999);
@@ -287,8 +287,8 @@ final class NodeCoreTest {
     }
 
     @Test
-    void aLookThatThrowsIsRepeatedAndClosesTheReplicaIfThatLasts() {
-        rest(1, "b");
+    void aPollThatThrowsIsRepeatedAndClosesTheReplicaIfThatLasts() {
+        quiesce(1, "b");
         throwing = NodeAction.Observe.class::isInstance;
         feed(new NodeEvent.RaftChanged(1));
         pass(1999);
@@ -302,66 +302,66 @@ final class NodeCoreTest {
     }
 
     @Test
-    void aStandingIsPublishedAgainAfterAFailure() {
+    void aStatusIsPublishedAgainAfterAFailure() {
         throwing = NodeAction.Publish.class::isInstance;
         put(1, "a");
         load();
         throwing = _ -> false;
         pass(3000);
 
-        assertThat(standing().report().getProblem()).isEqualTo("it has thrown");
+        assertThat(status().report().getProblem()).isEqualTo("it has thrown");
     }
 
     @Test
     void anExceptionInTheCoreStopsOnlyTheReplicaThatHasCausedIt() {
-        rest(2, "b");
+        quiesce(2, "b");
         feed(new NodeEvent.Quiesced(1, true, Optional.of(Duration.ofSeconds(Long.MIN_VALUE))));
         feed(new NodeEvent.RaftChanged(2));
         pass(0);
 
         assertThat(running).containsExactly(new Step(Step.Lane.FILES, 1, new Step.Close()));
-        assertThat(standing().report().getProblem()).contains("ArithmeticException");
-        assertThat(others).filteredOn(NodeAction.Report.class::isInstance).hasSize(1);
-        assertThat(looks).containsExactly(2L);
+        assertThat(status().report().getProblem()).contains("ArithmeticException");
+        assertThat(others).filteredOn(NodeAction.LogBug.class::isInstance).hasSize(1);
+        assertThat(polls).containsExactly(2L);
     }
 
     @Test
     void afterAnExceptionAboutTheWholeNodeNoReplicaMissesAChange() {
-        rest(2, "b");
+        quiesce(2, "b");
         feed(new NodeEvent.Reported("c", Optional.of(report(peer()).build()), Set.of("?"), now));
         pass(600);
 
-        assertThat(others).filteredOn(NodeAction.Report.class::isInstance).hasSize(1);
-        assertThat(looks).contains(1L, 2L);
+        assertThat(others).filteredOn(NodeAction.LogBug.class::isInstance).hasSize(1);
+        assertThat(polls).contains(1L, 2L);
     }
 
     @Test
     void aPartitionThatAClientWaitsForOpensFirst() {
-        feed(new NodeEvent.Held(true));
+        feed(new NodeEvent.FilesPaused(true));
         LongStream.rangeClosed(1, 100).forEach(id -> put(id, "a"));
         load();
         feed(new NodeEvent.Asked(77, Urgency.ASKED));
-        feed(new NodeEvent.Held(false));
+        feed(new NodeEvent.FilesPaused(false));
 
         assertThat(running).extracting(Step::id).containsExactly(77L, 1L, 2L);
-        assertThat(core.standing().isOpening()).isTrue();
+        assertThat(core.status().isOpening()).isTrue();
     }
 
     @Test
-    void aCandidateStandsAtItsTurnWithoutBeingPolled() {
+    void aCandidateStartsAnElectionAtItsTurnWithoutFrequentPolls() {
         open(1, "b", "a", "c");
         pass(5000);
         assertThat(running).as("alone, it is no majority").isEmpty();
         reports("a", report(peer()));
         reports("b", report(peer().setIsOrphaned(true)));
-        looks.clear();
+        polls.clear();
 
         pass(899);
         assertThat(running).isEmpty();
         pass(3);
 
-        assertThat(works()).containsExactly(new Step.Stand(4));
-        assertThat(looks).hasSizeLessThanOrEqualTo(4);
+        assertThat(works()).containsExactly(new Step.StartElection(4));
+        assertThat(polls).hasSizeLessThanOrEqualTo(4);
     }
 
     private void putBorn(String firstLeader, Phase phase, long ticket) {
@@ -423,14 +423,14 @@ final class NodeCoreTest {
                 .forEach(node -> reports(node, report(peer().setTerm(0).setIsOrphaned(true))));
         pass(100);
 
-        assertThat(works()).containsExactly(leads ? new Step.LeadFirstTerm() : new Step.Stand(1));
+        assertThat(works()).containsExactly(leads ? new Step.LeadFirstTerm() : new Step.StartElection(1));
         end(Work.class, new Step.Done());
         pass(3000);
-        assertThat(works()).containsExactly(new Step.Stand(1));
+        assertThat(works()).containsExactly(new Step.StartElection(1));
     }
 
     @Test
-    void pollsOftenDuringAnElectionBesideANodeThatAnnouncesNothing() {
+    void pollsReportsOftenDuringAnElectionBesideANodeThatAnnouncesNothing() {
         epoch = 0;
         open(1, "a", "b", "c");
         reports("b", report(peer()));
@@ -438,55 +438,55 @@ final class NodeCoreTest {
 
         pass(500);
 
-        assertThat(others).filteredOn(NodeAction.Poll.class::isInstance).hasSize(10);
+        assertThat(others).filteredOn(NodeAction.PollReports.class::isInstance).hasSize(10);
     }
 
     @Test
-    void aReportCausesALookOnlyAtTheReplicasThatItChanges() {
-        rest(500, "b");
+    void aReportCausesAPollOnlyOfTheReplicasThatItChanges() {
+        quiesce(500, "b");
         pass(60_000);
-        assertThat(looks).isEmpty();
+        assertThat(polls).isEmpty();
 
         reports("c", report(peer()), "log-7-0");
         pass(0);
 
-        assertThat(looks).containsExactly(7L);
+        assertThat(polls).containsExactly(7L);
     }
 
     @Test
-    void aRestingFollowerIsOrphanedWhenItsLeaderIsDown() {
-        rest(1, "b");
+    void aQuiescentFollowerIsOrphanedWhenItsLeaderIsDown() {
+        quiesce(1, "b");
         raft.setIsQuiescent(true);
         feed(new NodeEvent.Reported("b", Optional.empty(), Set.of(), now));
         pass(0);
 
-        assertThat(standing().isOrphaned()).isTrue();
-        assertThat(standing().isAwake()).isTrue();
+        assertThat(status().isOrphaned()).isTrue();
+        assertThat(status().isAwake()).isTrue();
         assertThat(others).endsWith(new NodeAction.Wake(1), new NodeAction.Announce());
     }
 
     @Test
-    void aRestingReplicaStaysInSyncByTheUnchangedReportsOfItsLeader() {
-        rest(1, "b");
+    void aQuiescentReplicaStaysInSyncByTheUnchangedReportsOfItsLeader() {
+        quiesce(1, "b");
         pass(60_000);
-        assertThat(standing().sync().isInSync(now, core.standing().asked())).isFalse();
+        assertThat(status().sync().isInSync(now, core.status().polledAt())).isFalse();
 
         reports("b", report(peer().setLeads(true)));
 
-        assertThat(standing().sync().isInSync(now, core.standing().asked())).isTrue();
+        assertThat(status().sync().isInSync(now, core.status().polledAt())).isTrue();
     }
 
     @Test
     void anAlarmOfMoreThanAnHourWakesNoReplica() {
         alarm = Optional.of(Duration.ofMinutes(61));
-        rest(1, "b");
+        quiesce(1, "b");
         pass(Duration.ofMinutes(59).toMillis());
         reports("b", report(peer().setLeads(true)));
         pass(Duration.ofSeconds(50).toMillis());
         reports("b", report(peer().setLeads(true)));
         alarm = Optional.of(Duration.ofMinutes(1));
         pass(9900);
-        assertThat(looks).containsExactly(1L);
+        assertThat(polls).containsExactly(1L);
         assertThat(others).doesNotContain(new NodeAction.Wake(1));
 
         pass(60_000);
@@ -496,7 +496,7 @@ final class NodeCoreTest {
 
     @Test
     void aLeaderThatIsCutOffChecksItsQuorum() {
-        rest(1, "a");
+        quiesce(1, "a");
         feed(new NodeEvent.Reported("b", Optional.empty(), Set.of(), now));
         pass(0);
         assertThat(running).isEmpty();
@@ -507,8 +507,8 @@ final class NodeCoreTest {
     }
 
     @Test
-    void aStandInReturnsTheLeadershipFiveSecondsAfterTheRecoveryOfANode() {
-        rest(1, "a", NodeReport.newBuilder().setIsOpening(true), "b", "a", "c");
+    void anInterimLeaderReturnsTheLeadershipFiveSecondsAfterTheRecoveryOfANode() {
+        quiesce(1, "a", NodeReport.newBuilder().setIsOpening(true), "b", "a", "c");
         reports("b", report(peer().setIsQuiescent(true)));
         pass(4900);
         assertThat(running).isEmpty();
@@ -519,31 +519,31 @@ final class NodeCoreTest {
 
     @Test
     void theRecoveryOfANodeConcernsNoOtherReplica() {
-        rest(1, "a", NodeReport.newBuilder().setIsOpening(true), "a", "b", "c");
+        quiesce(1, "a", NodeReport.newBuilder().setIsOpening(true), "a", "b", "c");
         reports("b", report(peer().setIsQuiescent(true)));
         pass(1000);
 
-        assertThat(looks).isEmpty();
+        assertThat(polls).isEmpty();
     }
 
     @Test
     void aNodeThatStopsTriesOnceToTransferEachLeadership() {
-        rest(1, "a");
+        quiesce(1, "a");
         feed(new NodeEvent.Stopping());
         pass(0);
         assertThat(works()).containsExactly(new Step.Transfer(List.of("b", "c")));
-        assertThat(core.standing().hasHandedOver()).isFalse();
+        assertThat(core.status().hasHandedOver()).isFalse();
 
         end(Step.Transfer.class, new Step.Failed("they lag"));
         pass(2000);
 
         assertThat(running).isEmpty();
-        assertThat(core.standing().hasHandedOver()).isTrue();
+        assertThat(core.status().hasHandedOver()).isTrue();
     }
 
     @Test
     void aNodeThatStopsWaitsForATransferThatHasBegun() {
-        rest(1, "a");
+        quiesce(1, "a");
         feed(new NodeEvent.Stopping());
         pass(0);
 
@@ -551,15 +551,15 @@ final class NodeCoreTest {
         raft.setLeads(false);
         feed(new NodeEvent.RaftChanged(1));
         pass(200);
-        assertThat(core.standing().hasHandedOver()).isFalse();
+        assertThat(core.status().hasHandedOver()).isFalse();
 
         end(Step.Transfer.class, new Step.Done());
-        assertThat(core.standing().hasHandedOver()).isTrue();
+        assertThat(core.status().hasHandedOver()).isTrue();
     }
 
     @Test
     void aLeaderWithAFullDiskKeepsTryingToTransferItsLeadership() {
-        rest(1, "a");
+        quiesce(1, "a");
         feed(new NodeEvent.DiskChanged(true));
         pass(0);
         end(Step.Transfer.class, new Step.Failed("they lag"));
@@ -572,7 +572,7 @@ final class NodeCoreTest {
 
     @Test
     void fetchesTheCatalogueOfANodeThatReportsALaterOne() {
-        rest(1, "b");
+        quiesce(1, "b");
         reports("c", report(peer()).setPlacement(2));
         pass(500);
 

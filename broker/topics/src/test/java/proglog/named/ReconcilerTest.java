@@ -111,7 +111,7 @@ final class ReconcilerTest {
     }
 
     @Test
-    void opensAReplicaAgainWhoseLooksKeepThrowing() {
+    void opensAReplicaAgainWhosePollsKeepThrowing() {
         LogState partition = node.create(1, "a");
         node.change(
                 partition, now -> now.toBuilder().putSettings("cleanup.policy", "compact").build());
@@ -249,12 +249,12 @@ final class ReconcilerTest {
 
     @Test
     void aNewReplicaIsReportedWhileItWaitsForItsTurnToWrite() {
-        node.link.post(new NodeEvent.Held(true));
+        node.link.post(new NodeEvent.FilesPaused(true));
         LogState partition = node.create(1, "a");
         ScriptedNode.await(() -> report().containsCopies(Assignments.group(partition)));
         assertThat(files(1)).doesNotExist();
 
-        node.link.post(new NodeEvent.Held(false));
+        node.link.post(new NodeEvent.FilesPaused(false));
 
         assertThat(open(partition).report(false).hasLastIndex()).isTrue();
     }

@@ -101,7 +101,7 @@ final class ReplicaLifecycleTest {
     }
 
     private String problem() {
-        return node.link.standing(ID).map(one -> one.report().getProblem()).orElse("");
+        return node.link.status(ID).map(one -> one.report().getProblem()).orElse("");
     }
 
     @Test
@@ -279,12 +279,12 @@ final class ReplicaLifecycleTest {
         }
         if (past.endsWith("opened")) {
             runUntil(() -> open().isPresent());
-            node.link.post(new NodeEvent.Held(true));
+            node.link.post(new NodeEvent.FilesPaused(true));
         } else if (!past.equals("no files")) {
             var _ = files.newTicket(node.current(partition));
         }
         seedEmpty();
-        node.link.post(new NodeEvent.Held(false));
+        node.link.post(new NodeEvent.FilesPaused(false));
         runUntil(() -> assigned().getPhase() == Phase.PHASE_VOTER);
 
         openWithARecord();

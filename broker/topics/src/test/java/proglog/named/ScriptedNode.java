@@ -105,7 +105,7 @@ final class ScriptedNode {
     /// Starts a reconciler, whose core learns the last report as after a poll.
     Running start(Duration replaceAfter) {
         Reconciler reconciler = new Reconciler(context, replaceAfter);
-        link.publish(new Standing.OfNode(false, false, false, Map.of()));
+        link.publish(new NodeCore.Status(false, false, false, Map.of()));
         link.awake().forEach(id -> link.publish(id, Optional.empty()));
         context.reports().poll();
         return new Running(reconciler, BackgroundThread.start("reconciler", reconciler::run));

@@ -25,7 +25,7 @@ import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 import proglog.named.v1.ReportRequest;
 
-/// A node neither acts on nor reports what has changed since its core last looked.
+/// A node neither acts on nor reports what has changed since its core's last poll.
 @Tag("seconds")
 final class StaleViewTest {
 
@@ -97,7 +97,7 @@ final class StaleViewTest {
     }
 
     @Test
-    void reportsAWokenReplicaBeforeTheCoreLooksAtIt() {
+    void reportsAWokenReplicaBeforeTheCorePollsIt() {
         ScriptedNode node = new ScriptedNode(network, directory, "a");
         LogState partition = node.create(1, "a");
         var detailed = ReportRequest.newBuilder().setIsDetailed(true).build();

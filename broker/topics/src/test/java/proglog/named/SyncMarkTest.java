@@ -19,7 +19,7 @@ final class SyncMarkTest {
     @Test
     void onlyABarrierOfAtMostFiveSecondsBringsAReplicaInSync() {
         mark = SyncMark.NEVER.following(9, 9, 0).afterBarrier(0, 5 * SECOND + 1);
-        assertThat(mark.since()).isEmpty();
+        assertThat(mark.caughtUpAt()).isEmpty();
         assertThat(isInSync(6)).isFalse();
 
         mark = mark.afterBarrier(6 * SECOND, 11 * SECOND);
@@ -54,13 +54,13 @@ final class SyncMarkTest {
     }
 
     @Test
-    void aRestingReplicaIsInSyncForAsLongAsItsLeaderIsKnownToBeUnchanged() {
-        Map<String, Long> asked = Map.of("b", 600 * SECOND, "c", 700 * SECOND);
-        mark = mark.resting(Optional.of("b"), 0);
-        assertThat(mark.isInSync(610 * SECOND, asked)).isTrue();
-        assertThat(mark.isInSync(611 * SECOND, asked)).isFalse();
+    void aQuiescentReplicaIsInSyncForAsLongAsItsLeaderIsKnownToBeUnchanged() {
+        Map<String, Long> polledAt = Map.of("b", 600 * SECOND, "c", 700 * SECOND);
+        mark = mark.tracking(Optional.of("b"), 0);
+        assertThat(mark.isInSync(610 * SECOND, polledAt)).isTrue();
+        assertThat(mark.isInSync(611 * SECOND, polledAt)).isFalse();
 
-        mark = mark.woken(asked);
+        mark = mark.detached(polledAt);
 
         assertThat(isInSync(610)).isTrue();
         assertThat(mark.isInSync(611 * SECOND, Map.of("b", 611 * SECOND))).isFalse();

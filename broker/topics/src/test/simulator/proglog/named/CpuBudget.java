@@ -18,7 +18,7 @@ import java.util.function.DoubleSupplier;
 final class CpuBudget {
 
     static final long EVENT = 20 * MICROSECOND;
-    static final long LOOK = 200 * MICROSECOND;
+    static final long REPLICA_POLL = 200 * MICROSECOND;
     static final long CALL = 400 * MICROSECOND; // of gRPC, for each side
     static final long MESSAGE = 120 * MICROSECOND; // of Raft, which sends them in batches
     static final long STORE = MILLISECOND; // a vote or entries

@@ -26,9 +26,9 @@ final class Liveness {
         return (long) (replicas * cost / scenario.cores());
     }
 
-    /// A replica may rest without a leader, or lead without a majority, for only as long as its
-    /// node needs to notice that: a call that times out, and a look at all replicas. It may notice
-    /// nothing while its actions fail.
+    /// A replica may be quiescent without a leader, or lead without a majority, for only as long as
+    /// its node needs to notice that: a call that times out, and a poll of all replicas. It may
+    /// notice nothing while its actions fail.
     void requireLeaders() {
         long now = cluster.time.now();
         Map<SimulatedRaft, Long> before = abandoned;
@@ -42,7 +42,7 @@ final class Liveness {
                     requireRecent(
                             member,
                             member.isQuiescent()
-                                    ? Math.min(now - since, member.rested())
+                                    ? Math.min(now - since, member.quiescentNanos())
                                     : now - since);
                 }
             }
@@ -52,10 +52,10 @@ final class Liveness {
     private void requireRecent(SimulatedRaft member, long nanos) {
         long slowness = member.process.patience(member.last().members());
         long limit = (member.isQuiescent() ? 14 * SECOND : 7 * SECOND + 4 * slowness);
-        if (nanos > limit + timeFor(20 * CpuBudget.LOOK)) {
+        if (nanos > limit + timeFor(20 * CpuBudget.REPLICA_POLL)) {
             String what =
                     member.isQuiescent()
-                            ? "%s has rested for %s s without a leader that reaches a majority"
+                            ? "%s has been quiescent for %s s without a leader that reaches a majority"
                             : "%s has led for %s s although it is cut off";
             throw new Violation(member.id, what.formatted(member.process.name, nanos / SECOND));
         }
@@ -107,12 +107,12 @@ final class Liveness {
 
     /// Why the cluster is not whole; empty if it is.
     ///
-    /// @param mustRest whether all replicas must be quiescent, too
-    Optional<Violation> flaw(boolean mustRest) {
+    /// @param mustQuiesce whether all replicas must be quiescent, too
+    Optional<Violation> flaw(boolean mustQuiesce) {
         List<LogState> all = cluster.partitions();
         for (int checked = 0; checked < all.size(); checked++, first++) {
             LogState partition = all.get(first % all.size());
-            Optional<String> flaw = flaw(partition, mustRest);
+            Optional<String> flaw = flaw(partition, mustQuiesce);
             if (flaw.isPresent()) {
                 return Optional.of(
                         new Violation(partition.getId(), Story.of(partition) + ": " + flaw.get()));
@@ -121,7 +121,7 @@ final class Liveness {
         return cluster.nodes.stream().flatMap(node -> leftover(node).stream()).findFirst();
     }
 
-    private Optional<String> flaw(LogState partition, boolean mustRest) {
+    private Optional<String> flaw(LogState partition, boolean mustQuiesce) {
         List<String> nodes = Assignments.nodes(partition);
         SimulatedRaft leader = cluster.leader(partition).orElse(null);
         if (leader == null) {
@@ -137,11 +137,11 @@ final class Liveness {
         }
         return nodes.stream()
                 .map(name -> cluster.nodes.get(cluster.index(name)))
-                .flatMap(node -> flaw(node, leader, mustRest).map(why -> node.name + why).stream())
+                .flatMap(node -> flaw(node, leader, mustQuiesce).map(why -> node.name + why).stream())
                 .findFirst();
     }
 
-    private Optional<String> flaw(SimulatedNode node, SimulatedRaft leader, boolean mustRest) {
+    private Optional<String> flaw(SimulatedNode node, SimulatedRaft leader, boolean mustQuiesce) {
         SimulatedProcess process = node.process();
         SimulatedRaft member = node.member(leader.id).orElse(null);
         if (process == null || member == null) {
@@ -149,13 +149,13 @@ final class Liveness {
                     " has no open replica"
                             + (process == null ? "" : ": " + process.life(leader.id)));
         }
-        Standing standing = process.reports.standing(leader.id).orElse(null);
-        if (standing == null || standing.isOrphaned() || standing.report().getIsBehind()) {
+        ReplicaStatus status = process.reports.status(leader.id).orElse(null);
+        if (status == null || status.isOrphaned() || status.report().getIsBehind()) {
             return Optional.of(" is not in sync");
-        } else if (mustRest && !member.last().contains(cluster.safety.committed(leader.group))) {
+        } else if (mustQuiesce && !member.last().contains(cluster.safety.committed(leader.group))) {
             return Optional.of(" lacks committed entries");
-        } else if (mustRest && (!member.isQuiescent() || standing.isAwake())) {
-            return Optional.of(" does not rest");
+        } else if (mustQuiesce && (!member.isQuiescent() || status.isAwake())) {
+            return Optional.of(" is not quiescent");
         }
         return Optional.empty();
     }

@@ -13,7 +13,8 @@ import java.util.SplittableRandom;
 /// @param appendsPerSecond to all of those together
 /// @param troubles of which each fault is one
 /// @param outage how long each fault lasts at least
-/// @param isSettledFirst whether the faults wait until the partitions rest, or meet their creation
+/// @param isSettledFirst whether the faults wait until the partitions are quiescent, or meet their
+///   creation
 record Scenario(
         long seed,
         int nodes,
@@ -89,8 +90,8 @@ record Scenario(
                 Duration.ofSeconds(random.nextBoolean() ? 5 : 300));
     }
 
-    /// As in the step `torture-idle-busy`: idle partitions rest on three nodes, a few are in use,
-    /// and a fault strikes while each node gets only `cores`.
+    /// As in the step `torture-idle-busy`: idle partitions are quiescent on three nodes, a few are
+    /// in use, and a fault strikes while each node gets only `cores`.
     static Scenario overload(long seed, Trouble trouble, int partitions, double cores) {
         return new Scenario(
                 seed,

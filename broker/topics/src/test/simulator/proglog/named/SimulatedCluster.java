@@ -32,7 +32,7 @@ final class SimulatedCluster {
     /// The CPU time of each node in a second. Nothing takes any away before the faults.
     double cores = 2;
 
-    /// Whether a replica that rests may have an alarm, which wakes it again.
+    /// Whether a replica that is quiescent may have an alarm, which wakes it again.
     boolean hasAlarms;
 
     private final Map<Integer, List<ClusterNode>> addresses = new HashMap<>();

@@ -38,7 +38,7 @@ final class SimulatedProcess {
     private final Queue<Supplier<NodeEvent>> events = new ArrayDeque<>();
     private SimulatedCatalogue.Version catalogue;
     private CatalogueState fed = CatalogueState.getDefaultInstance();
-    private Standing.OfNode standing;
+    private NodeCore.Status status;
     private int arrivedIndex; // of the catalogue
     private long debt; // the CPU time of the last turn
     private long timerNanos = -1;
@@ -55,7 +55,7 @@ final class SimulatedProcess {
         this.calls = cpu.worker(2);
         this.reconciler = cpu.worker(1);
         this.core = new NodeCore(name, Duration.ofSeconds(1), cluster.scenario.replaceAfter(), 2);
-        this.standing = core.standing();
+        this.status = core.status();
         this.catalogue = cluster.catalogue.at(0);
         this.peers = new PeerTimes[cluster.nodes.size()];
         Arrays.setAll(peers, _ -> new PeerTimes());
@@ -106,8 +106,8 @@ final class SimulatedProcess {
         return catalogue;
     }
 
-    Standing.OfNode standing() {
-        return standing;
+    NodeCore.Status status() {
+        return status;
     }
 
     /// What the core thinks of its replica, for a failure's message.
@@ -173,7 +173,7 @@ final class SimulatedProcess {
         }
         boolean leads = cluster.catalogue.isLedBy(this);
         handle(new NodeEvent.Tick(reports.members(), leads, fed.getPlacement() == 0, false));
-        standing = core.standing();
+        status = core.status();
         isTurnDue = false;
         sleepUntil(core.wakeNanos());
     }
@@ -197,7 +197,7 @@ final class SimulatedProcess {
     private void handle(NodeEvent event) {
         debt += CpuBudget.EVENT;
         for (NodeAction action : core.handle(cluster.time.now(), event)) {
-            if (action instanceof NodeAction.Report(var bug)) {
+            if (action instanceof NodeAction.LogBug(var bug)) {
                 requirePlanted(bug);
             } else if (node.fails()) {
                 cluster.story.tellBriefly(
@@ -229,20 +229,20 @@ final class SimulatedProcess {
         switch (action) {
             case Step step -> steps.begin(step);
             case NodeAction.Observe(var partition) -> {
-                debt += CpuBudget.LOOK;
+                debt += CpuBudget.REPLICA_POLL;
                 inService(partition.getId())
                         .ifPresent(one -> handle(new NodeEvent.Observed(one.id, one.view())));
             }
             case NodeAction.Quiesce(long id, var idle) ->
                     inService(id)
                             .map(one -> one.quiesce(idle.toNanos()))
-                            .ifPresent(rests -> handle(new NodeEvent.Quiesced(id, rests, alarm())));
+                            .ifPresent(isQuiescent -> handle(new NodeEvent.Quiesced(id, isQuiescent, alarm())));
             case NodeAction.Wake(long id) -> inService(id).ifPresent(SimulatedRaft::wake);
             case NodeAction.Publish(long id, var published) -> reports.publish(id, published);
             case NodeAction.Warn(long id, var problem) ->
                     cluster.story.tell(id, () -> name + " warns: " + problem);
-            case NodeAction.Report _ -> {}
-            case NodeAction.Poll _ -> reports.poll();
+            case NodeAction.LogBug _ -> {}
+            case NodeAction.PollReports _ -> reports.poll();
             case NodeAction.Announce _ -> reports.announce();
         }
     }

@@ -40,7 +40,7 @@ final class SimulatedRaft {
     private long contactNanos;
     private long usedNanos;
     private long wokeNanos = Long.MIN_VALUE;
-    private long restsSince;
+    private long quiescentSince;
     private int timer; // a timer with another number is cancelled
     private int ballot; // the same for votes
     private int votes;
@@ -210,17 +210,17 @@ final class SimulatedRaft {
                 && committed.index == last.index
                 && (leading == null || leading.isIdle())) {
             isQuiescent = true;
-            restsSince = now();
+            quiescentSince = now();
             process.awake--;
             timer++;
-            tell(() -> "rests");
+            tell(() -> "is quiescent");
         }
         return isQuiescent;
     }
 
     /// For how long it has been quiescent.
-    long rested() {
-        return isQuiescent ? now() - restsSince : 0;
+    long quiescentNanos() {
+        return isQuiescent ? now() - quiescentSince : 0;
     }
 
     boolean isQuiescent() {

@@ -62,7 +62,7 @@ final class SimulatedReports {
     private final SimulatedProcess process;
     private final SimulatedCluster cluster;
     private final Other[] others;
-    private final Map<Long, Standing> standings = new HashMap<>();
+    private final Map<Long, ReplicaStatus> statuses = new HashMap<>();
     private final Set<Long> awake = new HashSet<>();
     private final Map<String, CopyReport> replicas = new HashMap<>();
     private final List<String> changes = new ArrayList<>();
@@ -101,36 +101,36 @@ final class SimulatedReports {
         return other.isUp ? Optional.of(other.last.report) : Optional.empty();
     }
 
-    Optional<Standing> standing(long id) {
-        return Optional.ofNullable(standings.get(id));
+    Optional<ReplicaStatus> status(long id) {
+        return Optional.ofNullable(statuses.get(id));
     }
 
     // The own report
 
-    void publish(long id, Optional<Standing> now) {
-        Standing was = now.isPresent() ? standings.put(id, now.get()) : standings.remove(id);
-        var _ = now.filter(Standing::isAwake).isPresent() ? awake.add(id) : awake.remove(id);
-        if (was != null && !now.map(Standing::group).equals(Optional.of(was.group()))) {
+    void publish(long id, Optional<ReplicaStatus> now) {
+        ReplicaStatus was = now.isPresent() ? statuses.put(id, now.get()) : statuses.remove(id);
+        var _ = now.filter(ReplicaStatus::isAwake).isPresent() ? awake.add(id) : awake.remove(id);
+        if (was != null && !now.map(ReplicaStatus::group).equals(Optional.of(was.group()))) {
             replicas.remove(was.group());
             changes.add(was.group());
         }
-        now.ifPresent(standing -> refresh(id, standing));
+        now.ifPresent(status -> refresh(id, status));
     }
 
-    private void refresh(long id, Standing standing) {
+    private void refresh(long id, ReplicaStatus status) {
         SimulatedRaft member = process.members.get(id);
-        CopyReport report = standing.report();
+        CopyReport report = status.report();
         if (member != null) {
             boolean isInSync =
-                    standing.sync().isInSync(cluster.time.now(), process.standing().asked());
+                    status.sync().isInSync(cluster.time.now(), process.status().polledAt());
             CopyReport.Builder said =
-                    report.toBuilder().setIsOrphaned(standing.isOrphaned()).setIsBehind(!isInSync);
+                    report.toBuilder().setIsOrphaned(status.isOrphaned()).setIsBehind(!isInSync);
             report = member.describe(said).build();
         } else if (report.getIsOpen()) {
             report = CopyReport.getDefaultInstance();
         }
-        if (!report.equals(replicas.put(standing.group(), report))) {
-            changes.add(standing.group());
+        if (!report.equals(replicas.put(status.group(), report))) {
+            changes.add(status.group());
         }
     }
 
@@ -146,7 +146,7 @@ final class SimulatedReports {
                 CpuBudget.CALL + (isStale ? 5 * CpuBudget.PER_ITEM * awake.size() : 0),
                 () -> {
                     if (isStale) {
-                        awake.forEach(id -> refresh(id, standing(id).orElseThrow()));
+                        awake.forEach(id -> refresh(id, status(id).orElseThrow()));
                     }
                     respond.accept(response());
                 });
@@ -155,7 +155,7 @@ final class SimulatedReports {
     private Response response() {
         NodeReport was = own.report;
         long placement = process.catalogue().all().getPlacement();
-        boolean isOpening = process.standing().isOpening();
+        boolean isOpening = process.status().isOpening();
         if (own.version < changes.size()
                 || was.getPlacement() != placement
                 || was.getIsOpening() != isOpening

@@ -75,7 +75,7 @@ final class SimulatedSteps {
                 case Step.Seed(var partition) -> onDisk(CpuBudget.OPEN, () -> seed(partition));
                 case Step.Open open -> onDisk(CpuBudget.OPEN, () -> open(open));
                 case Step.Close _ -> close();
-                case Step.Stand(long term) -> with(raft -> stand(raft, term));
+                case Step.StartElection(long term) -> with(raft -> startElection(raft, term));
                 case Step.LeadFirstTerm _ -> with(this::leadFirstTerm);
                 case Step.CheckQuorum(var silence) ->
                         asLeader(role -> role.checkQuorum(silence.toNanos()));
@@ -237,13 +237,13 @@ final class SimulatedSteps {
             }
 
             end(DONE);
-            if (process.standing().isOpening()) {
+            if (process.status().isOpening()) {
                 long asked = cluster.time.now();
                 process.calls.run(
                         0,
                         () ->
                                 process.feed(
-                                        new NodeEvent.Probed(
+                                        new NodeEvent.CpuProbed(
                                                 cluster.time.now() - asked > 50 * MILLISECOND)));
             }
         }
@@ -265,7 +265,7 @@ final class SimulatedSteps {
             end(DONE);
         }
 
-        private void stand(SimulatedRaft raft, long term) {
+        private void startElection(SimulatedRaft raft, long term) {
             if (raft.files.term == term) {
                 raft.standForElection(term);
                 raft.await(2 * SECOND, () -> raft.knowsLeaderAfter(term), _ -> end(DONE));

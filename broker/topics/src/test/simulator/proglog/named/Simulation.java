@@ -101,7 +101,7 @@ final class Simulation {
         return outcome;
     }
 
-    private Outcome await(boolean mustRest) {
+    private Outcome await(boolean mustQuiesce) {
         long began = cluster.time.now();
         long stepsBefore = cluster.steps();
         long allowedNanos = TIME + liveness.timeFor(CPU_TIME_PER_REPLICA);
@@ -113,7 +113,7 @@ final class Simulation {
             cluster.partitions().stream()
                     .filter(cluster.losses::mayNeedOperator)
                     .forEach(operator::followAdvice);
-            Violation flaw = liveness.flaw(mustRest).orElse(null);
+            Violation flaw = liveness.flaw(mustQuiesce).orElse(null);
             if (flaw == null) {
                 return new Outcome(nanos, steps, Optional.empty());
             } else if (nanos > allowedNanos || steps > allowedSteps) {

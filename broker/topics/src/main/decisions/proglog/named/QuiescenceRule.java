@@ -5,7 +5,8 @@ import java.util.List;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.NodeReport;
 
-/// Says by the reports whether the replica on `node` may stop its Raft timers. Immutable.
+/// Decides from the nodes' reports whether the replica on `node` may stop its Raft timers.
+/// Immutable.
 ///
 /// ```text
 ///   a follower    has applied all that its leader reports, in the leader's term   ─▶ is quiescent
@@ -18,7 +19,7 @@ import proglog.named.v1.NodeReport;
 /// version never reports that it is quiescent, and so keeps getting heartbeats.
 ///
 /// @param own the present state of that replica
-record Rest(ReplicaSet replicas, String node, CopyReport own) {
+record QuiescenceRule(ReplicaSet replicas, String node, CopyReport own) {
 
     /// How long a partition stays awake after its last entry or election. One that was only created
     /// or repaired has no client that would wake it again.
@@ -38,7 +39,7 @@ record Rest(ReplicaSet replicas, String node, CopyReport own) {
                 && (own.getLeads() ? haveFollowersSettled() : hasLeaderSettled());
     }
 
-    // The replica's other decisions rely on its report, whose changes cause no look.
+    // The replica's other decisions rely on its report, whose changes cause no poll.
     private boolean isReported() {
         CopyReport said = replicas.report(node);
         return replicas.works(node) && !said.getIsBehind() && said.getLeads() == own.getLeads();

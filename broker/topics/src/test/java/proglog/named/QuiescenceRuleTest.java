@@ -14,12 +14,12 @@ import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 
 /// The node `a` leads, and `b` and `c` follow with all its entries.
-final class RestTest {
+final class QuiescenceRuleTest {
 
     private final LogState.Builder partition = LogState.newBuilder().setId(1);
     private final Map<String, CopyReport.Builder> reports = new HashMap<>();
 
-    RestTest() {
+    QuiescenceRuleTest() {
         for (String node : List.of("a", "b", "c")) {
             partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_VOTER);
             reports.put(
@@ -37,7 +37,7 @@ final class RestTest {
         return Objects.requireNonNull(reports.get(node));
     }
 
-    private boolean mayRest(String node) {
+    private boolean mayQuiesce(String node) {
         LogState state = partition.build();
         ReplicaSet replicas =
                 new ReplicaSet(
@@ -50,51 +50,51 @@ final class RestTest {
                                                                 Assignments.group(state),
                                                                 its.build())
                                                         .build()));
-        return new Rest(replicas, node, on(node).build()).isAllowed();
+        return new QuiescenceRule(replicas, node, on(node).build()).isAllowed();
     }
 
     @Test
-    void theLeaderRestsOnlyAfterEachFollowerThatIsUp() {
+    void theLeaderQuiescesOnlyAfterEachFollowerThatIsUp() {
         on("b").setIsQuiescent(false);
-        assertThat(mayRest("b")).isTrue();
-        assertThat(mayRest("a")).isFalse();
+        assertThat(mayQuiesce("b")).isTrue();
+        assertThat(mayQuiesce("a")).isFalse();
 
         on("b").setIsQuiescent(true);
-        assertThat(mayRest("a")).isTrue();
+        assertThat(mayQuiesce("a")).isTrue();
     }
 
     @Test
     void aFollowerThatIsDownKeepsNoPartitionAwakeButALostMajorityDoes() {
         reports.remove("c");
-        assertThat(mayRest("a")).isTrue();
-        assertThat(mayRest("b")).isTrue();
+        assertThat(mayQuiesce("a")).isTrue();
+        assertThat(mayQuiesce("b")).isTrue();
 
         reports.remove("b");
-        assertThat(mayRest("a")).isFalse();
+        assertThat(mayQuiesce("a")).isFalse();
     }
 
     @Test
     void aFollowerWakesWhenItsLeaderIsDownOrStalled() {
         on("a").setProblem("the disk does not respond");
-        assertThat(mayRest("b")).isFalse();
+        assertThat(mayQuiesce("b")).isFalse();
 
         reports.remove("a");
-        assertThat(mayRest("b")).isFalse();
+        assertThat(mayQuiesce("b")).isFalse();
     }
 
     @Test
     void aLeaderWakesWhenItHearsOfALaterTerm() {
         on("b").setTerm(5).setLeads(true);
 
-        assertThat(mayRest("a")).isFalse();
-        assertThat(mayRest("c")).isFalse();
+        assertThat(mayQuiesce("a")).isFalse();
+        assertThat(mayQuiesce("c")).isFalse();
     }
 
     @Test
     void aMissingEntryKeepsTheFollowerAndTheLeaderAwake() {
         on("c").setLastIndex(8);
 
-        assertThat(List.of(mayRest("a"), mayRest("b"), mayRest("c")))
+        assertThat(List.of(mayQuiesce("a"), mayQuiesce("b"), mayQuiesce("c")))
                 .containsExactly(false, true, false);
     }
 
@@ -102,6 +102,6 @@ final class RestTest {
     void aReplicaThatJoinsStaysAwake() {
         partition.getCopiesBuilder(2).setPhase(Phase.PHASE_JOINING);
 
-        assertThat(mayRest("c")).isFalse();
+        assertThat(mayQuiesce("c")).isFalse();
     }
 }

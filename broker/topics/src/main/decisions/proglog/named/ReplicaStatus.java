@@ -1,0 +1,28 @@
+package proglog.named;
+
+import java.util.Optional;
+import proglog.named.v1.CopyReport;
+
+/// The status of a replica, as the core has last published it. Immutable.
+///
+/// @param group the Raft group under which the node reports it
+/// @param hasAllPeers whether it is quiescent, and all replicas of the partition are in sync
+record ReplicaStatus(
+        String group, CopyReport report, SyncMark sync, boolean isAwake, boolean hasAllPeers) {
+
+    boolean isOrphaned() {
+        return report.getIsOrphaned() || !report.getIsOpen();
+    }
+
+    /// Whether other nodes should hear of the change at once, because elections and clients wait
+    /// for it. They learn of other changes when they next poll the report.
+    static boolean needsAnnouncement(Optional<ReplicaStatus> was, Optional<ReplicaStatus> is) {
+        CopyReport before = was.map(ReplicaStatus::report).orElse(CopyReport.getDefaultInstance());
+        CopyReport now = is.map(ReplicaStatus::report).orElse(CopyReport.getDefaultInstance());
+        return (was.isPresent() && !was.map(ReplicaStatus::group).equals(is.map(ReplicaStatus::group)))
+                || before.getIsOpen() != now.getIsOpen()
+                || before.getLeads() != now.getLeads()
+                || !before.getProblem().equals(now.getProblem())
+                || (now.getIsOrphaned() && !before.getIsOrphaned());
+    }
+}
