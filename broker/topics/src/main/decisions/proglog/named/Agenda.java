@@ -2,6 +2,7 @@ package proglog.named;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// Schedules the core's polls of its replicas, by their ids, and the announcements of the result to
@@ -33,13 +33,12 @@ final class Agenda {
 
     private record Alarm(long nanos, long id) {}
 
-    final Set<Long> awake = new HashSet<>();
-    final Set<Long> leaderless = new HashSet<>(); // or not open
-    final SortedSet<Long> waitingCandidates = new TreeSet<>(); // for their turn as candidates
-    final SortedSet<Long> interimLeaders = new TreeSet<>(); // leaders that wait for a node's recovery
-    final Set<Long> handingOver = new HashSet<>();
-
     private final Lanes lanes;
+    private final Set<Long> awake = new HashSet<>();
+    private final Set<Long> leaderless = new HashSet<>(); // or not open
+    private final Set<Long> waitingCandidates = new TreeSet<>();
+    private final Set<Long> interimLeaders = new TreeSet<>();
+    private final Set<Long> handingOver = new HashSet<>();
     private final SequencedSet<Long> urgent = new LinkedHashSet<>();
     private final SequencedSet<Long> dirty = new LinkedHashSet<>();
     private final Map<Long, Alarm> alarmOf = new HashMap<>();
@@ -51,6 +50,48 @@ final class Agenda {
 
     Agenda(Lanes lanes) {
         this.lanes = lanes;
+    }
+
+    /// Records the state of a replica, on which the periods and pauses depend.
+    void update(long id, boolean isAwake, boolean isLeaderless, boolean isWaitingCandidate) {
+        put(awake, id, isAwake);
+        put(leaderless, id, isLeaderless);
+        put(waitingCandidates, id, isWaitingCandidate);
+    }
+
+    void setInterimLeader(long id, boolean isInterimLeader) {
+        put(interimLeaders, id, isInterimLeader);
+    }
+
+    /// Records whether the node's stop waits for a transfer of the replica's leadership.
+    void setHandingOver(long id, boolean isHandingOver) {
+        put(handingOver, id, isHandingOver);
+    }
+
+    /// The replica is deleted.
+    void remove(long id) {
+        cancelAlarm(id);
+        interimLeaders.remove(id);
+        handingOver.remove(id);
+    }
+
+    int leaderlessCount() {
+        return leaderless.size();
+    }
+
+    /// A read-only view of the replicas that wait for their turn to start an election.
+    Set<Long> waitingCandidates() {
+        return Collections.unmodifiableSet(waitingCandidates);
+    }
+
+    /// A read-only view of the leaders that wait for their preferred leader's node to recover.
+    Set<Long> interimLeaders() {
+        return Collections.unmodifiableSet(interimLeaders);
+    }
+
+    /// A read-only view of the replicas for which the node's stop waits.
+    Set<Long> handingOver() {
+        return Collections.unmodifiableSet(handingOver);
     }
 
     /// Queues the replica for a poll. One that is dirty already keeps its place.
@@ -144,8 +185,7 @@ final class Agenda {
         return isAnnouncementDue() ? 0 : Math.min(batch, alarms.isEmpty() ? batch : alarms.first().nanos());
     }
 
-    /// Makes `id` a member of `set`, or none.
-    static void put(Set<Long> set, long id, boolean isMember) {
+    private static void put(Set<Long> set, long id, boolean isMember) {
         var _ = isMember ? set.add(id) : set.remove(id);
     }
 }

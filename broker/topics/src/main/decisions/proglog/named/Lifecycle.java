@@ -87,7 +87,7 @@ final class Lifecycle {
             }
             Urgency minimum = isInProgress ? Urgency.BEGUN : Urgency.NONE;
             work.ifPresent(step -> lanes.offer(lane, id, step, urgency().atLeast(minimum)));
-            agenda.handingOver.remove(id);
+            agenda.setHandingOver(id, false);
             publish();
         }
     }
@@ -250,7 +250,7 @@ final class Lifecycle {
     /// The node stops. A replica that is awake may have become the leader since its last poll.
     void handOver() {
         if (!isRunning() && open().filter(replica -> !isQuiescent || replica.leads()).isPresent()) {
-            agenda.handingOver.add(id);
+            agenda.setHandingOver(id, true);
             markDirty();
         }
     }
@@ -323,9 +323,11 @@ final class Lifecycle {
                 open().map(replica -> replica.status(ownUrgency, isQuiescent))
                         .or(() -> desired().map(this::whileClosed));
         boolean exists = !(life instanceof Deleted);
-        Agenda.put(agenda.awake, id, exists && !isQuiescent);
-        Agenda.put(agenda.leaderless, id, open().map(OpenReplica::isOrphaned).orElse(exists));
-        Agenda.put(agenda.waitingCandidates, id, open().filter(OpenReplica::isWaitingCandidate).isPresent());
+        agenda.update(
+                id,
+                exists && !isQuiescent,
+                open().map(OpenReplica::isOrphaned).orElse(exists),
+                open().filter(OpenReplica::isWaitingCandidate).isPresent());
         if (!now.equals(published) || mustRepublish) {
             if (ReplicaStatus.needsAnnouncement(published, now)) {
                 agenda.requestAnnouncement(urgency() == Urgency.IN_USE);

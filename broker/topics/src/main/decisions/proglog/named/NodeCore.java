@@ -118,7 +118,7 @@ final class NodeCore {
         return new Status(
                 view.isCurrent,
                 lanes.hasBacklog(Lane.FILES) || view.now < recoveryNanos,
-                view.isStopping && agenda.handingOver.isEmpty(),
+                view.isStopping && agenda.handingOver().isEmpty(),
                 view.polledAt);
     }
 
@@ -160,7 +160,7 @@ final class NodeCore {
     // A node of an earlier version announces no change.
     private long electionPollNanos() {
         boolean isElecting =
-                !agenda.waitingCandidates.isEmpty() || (leaderless > 0 && view.now < electionsNanos);
+                !agenda.waitingCandidates().isEmpty() || (leaderless > 0 && view.now < electionsNanos);
         return isElecting && view.reports.values().stream().anyMatch(one -> one.getEpoch() == 0)
                 ? reportsPolledNanos + ELECTION_POLL.toNanos()
                 : Long.MAX_VALUE;
@@ -169,7 +169,7 @@ final class NodeCore {
     // The node recovers while many replicas lack a leader, unless their number stalls. With fewer
     // of them, the candidates' turns come before their alarms.
     private void countLeaderless() {
-        int count = agenda.leaderless.size();
+        int count = agenda.leaderlessCount();
         if (count != leaderless) {
             electionsNanos = count > leaderless ? view.after(ELECTIONS) : electionsNanos;
             recoveryNanos = count > FEW ? view.after(RECOVERY_STALL) : 0;
@@ -177,7 +177,7 @@ final class NodeCore {
             maxLeaderless = Math.max(maxLeaderless, count);
             if (count <= maxLeaderless / 2) {
                 maxLeaderless = count;
-                markDirty(agenda.waitingCandidates);
+                markDirty(agenda.waitingCandidates());
             }
         }
     }
@@ -213,7 +213,7 @@ final class NodeCore {
             markDirty(replicas.keySet());
         } else if (now.isPresent()) {
             if (before.orElseThrow().getIsOpening() && !now.get().getIsOpening()) {
-                markDirty(agenda.interimLeaders);
+                markDirty(agenda.interimLeaders());
             }
             // An open replica learns nothing from its own report, except its place among the
             // candidates.
@@ -233,7 +233,7 @@ final class NodeCore {
     }
 
     private boolean isLeaderless(long id) {
-        return agenda.waitingCandidates.contains(id) || !(life(id).orElse(null) instanceof ReplicaLife.Opened);
+        return agenda.waitingCandidates().contains(id) || !(life(id).orElse(null) instanceof ReplicaLife.Opened);
     }
 
     private static List<?> condition(NodeReport report) {
@@ -284,9 +284,7 @@ final class NodeCore {
             }
             if (replica.life() instanceof ReplicaLife.Deleted) {
                 replicas.remove(id);
-                agenda.cancelAlarm(id);
-                agenda.interimLeaders.remove(id);
-                agenda.handingOver.remove(id);
+                agenda.remove(id);
             }
         }
     }

@@ -176,7 +176,7 @@ final class OpenReplica {
                         .toList();
         // The first election waits a turn for such a replica, which would reject all calls.
         int skipped = candidates.size() > orphans.size() ? 1 : 0;
-        int leaderless = node.agenda().leaderless.size();
+        int leaderless = node.agenda().leaderlessCount();
         long wait =
                 turns.takeTurn(
                         skipped + replicas.longestFirst(candidates).indexOf(view.self),
@@ -203,14 +203,14 @@ final class OpenReplica {
 
     // A node that stops tries once for each partition, and one with a full disk keeps trying.
     private Optional<Work> handOver(boolean leads) {
-        Set<Long> handingOver = node.agenda().handingOver;
+        Set<Long> handingOver = node.agenda().handingOver();
         Optional<Work> work =
                 leads && (view.isDiskFull || handingOver.contains(id))
                         ? transfer(replicas.successors(view.self))
                         : Optional.empty();
         // Raft names no leader as soon as a transfer begins, and the stop waits for its end.
         if (work.isEmpty() && !node.lanes().runs(Lane.ELECTIONS, id)) {
-            handingOver.remove(id);
+            node.agenda().setHandingOver(id, false);
         }
         isSettled &= work.isEmpty();
         return work.filter(_ -> view.now >= changeNanos || handingOver.contains(id));
@@ -230,7 +230,7 @@ final class OpenReplica {
         String preferred = replicas.partition().getCopies(0).getNode();
         boolean isInterim = leads && !preferred.equals(view.self);
         boolean mayReturn = isInterim && replicas.isPreferredLeaderSettled();
-        Agenda.put(node.agenda().interimLeaders, id, isInterim && !mayReturn);
+        node.agenda().setInterimLeader(id, isInterim && !mayReturn);
         steadyNanos = mayReturn ? Math.min(steadyNanos, view.after(STEADY)) : NEVER;
         isSettled &= !mayReturn;
         return view.now >= steadyNanos && replicas.successors(view.self).contains(preferred)
@@ -286,7 +286,7 @@ final class OpenReplica {
             }
         }
         if (step.work() instanceof Step.Transfer) {
-            node.agenda().handingOver.remove(id);
+            node.agenda().setHandingOver(id, false);
         }
         return step.lane() != Lane.BARRIERS;
     }

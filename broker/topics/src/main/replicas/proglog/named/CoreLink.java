@@ -68,7 +68,7 @@ final class CoreLink {
 
     /// Returns the former status.
     Optional<ReplicaStatus> publish(long id, Optional<ReplicaStatus> now) {
-        Agenda.put(awake, id, now.filter(ReplicaStatus::isAwake).isPresent());
+        var _ = now.filter(ReplicaStatus::isAwake).isPresent() ? awake.add(id) : awake.remove(id);
         return Optional.ofNullable(
                 now.isPresent() ? statuses.put(id, now.get()) : statuses.remove(id));
     }

@@ -39,7 +39,7 @@ final class OwnReport {
             brief.remove(before.get());
             detailed.remove(before.get());
         }
-        Agenda.put(staleDetails, id, status.isPresent());
+        var _ = status.isPresent() ? staleDetails.add(id) : staleDetails.remove(id);
         refresh(brief, id, false);
     }
 

@@ -14,7 +14,7 @@ final class AgendaTest {
     private final Agenda agenda = new Agenda(lanes);
 
     private void open(int replicas) {
-        LongStream.range(0, replicas).forEach(agenda.leaderless::add);
+        LongStream.range(0, replicas).forEach(id -> agenda.update(id, true, true, false));
         lanes.offer(Lane.FILES, 0, new Step.Close(), Urgency.NONE);
     }
 
@@ -80,7 +80,6 @@ final class AgendaTest {
     @Test
     void aPartitionInUseIsAnnouncedAtOnceAndPolledTwiceASecond() {
         open(1000);
-        LongStream.range(0, 1000).forEach(agenda.awake::add);
         agenda.requestAnnouncement(true);
 
         assertThat(agenda.takeAnnouncement()).isTrue();

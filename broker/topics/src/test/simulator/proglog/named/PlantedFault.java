@@ -62,7 +62,7 @@ enum PlantedFault {
     A_SEED_WITHOUT_ENTRIES_WAITS_FOR_FILES(
             "FileView", "|| seed.getMayBeEmpty()", "", "has no leader"),
     A_RECOVERED_NODE_GETS_NO_LEADERSHIP_BACK(
-            "NodeCore", "markDirty(agenda.interimLeaders);", "", "in place of the preferred leader");
+            "NodeCore", "markDirty(agenda.interimLeaders());", "", "in place of the preferred leader");
 
     // From the tests' classes, because a JVM that several modules share has another directory.
     private static final Path SOURCES =
