@@ -34,12 +34,12 @@ final class Lifecycle {
     private Optional<ReplicaStatus> published = Optional.empty();
     private Urgency ownUrgency = Urgency.NONE; // until the replica is quiescent
     private String problem = ""; // of the last failure, also while the step is retried
-    private boolean mustRepublish;
-    private boolean isInProgress;
+    // These outlast a state.
+    private boolean mustRepublish; // an action has failed, perhaps the one with `published`
+    private boolean isInProgress; // a step has succeeded since the last failure
     private boolean wasOpen;
     private boolean wasShared;
-    private boolean isQuiescent;
-    private boolean isAlarmEarly;
+    private boolean wakesAtAlarm; // from quiescence until a status is published without it
 
     Lifecycle(long id, NodeContext node) {
         this.id = id;
@@ -73,7 +73,7 @@ final class Lifecycle {
             publish();
         } else if (life instanceof Opened(var replica) && mayStayOpen(replica)) {
             lanes.cancel(Lane.FILES, id);
-            agenda.markDirty(id, urgency() == Urgency.IN_USE || (view.isStopping && !isQuiescent));
+            agenda.markDirty(id, urgency() == Urgency.IN_USE || (view.isStopping && !replica.isQuiescent()));
             if (replica.losesTrack()) {
                 publish();
             }
@@ -183,7 +183,8 @@ final class Lifecycle {
     /// The next poll retries whatever the action has left undone.
     void actionFailed(String reason) {
         mustRepublish = true;
-        isQuiescent = false;
+        wakesAtAlarm = false;
+        open().ifPresent(OpenReplica::wake);
         if (open().filter(OpenReplica::mayRetry).isPresent()) {
             agenda.setAlarm(id, view.after(Agenda.PERIOD));
         } else {
@@ -249,7 +250,7 @@ final class Lifecycle {
 
     /// The node stops. A replica that is awake may have become the leader since its last poll.
     void handOver() {
-        if (!isRunning() && open().filter(replica -> !isQuiescent || replica.leads()).isPresent()) {
+        if (!isRunning() && open().filter(one -> !one.isQuiescent() || one.leads()).isPresent()) {
             agenda.setHandingOver(id, true);
             markDirty();
         }
@@ -267,9 +268,8 @@ final class Lifecycle {
         return desired().map(partition -> ownUrgency.among(view.replicas(partition))).orElse(ownUrgency);
     }
 
-    /// An early alarm of a quiescent replica only makes the driver read the clock.
     void onAlarm() {
-        if (isQuiescent && !isAlarmEarly) {
+        if (wakesAtAlarm) {
             node.act(new NodeAction.Wake(id));
         }
         markDirty();
@@ -305,27 +305,28 @@ final class Lifecycle {
     }
 
     void quiesced(boolean isQuiescent, Optional<Duration> alarm) {
-        this.isQuiescent = isQuiescent;
+        // An early alarm wakes no replica, and only makes the driver read the clock.
+        boolean isEarly = alarm.filter(left -> left.compareTo(MAX_ALARM) > 0).isPresent();
+        wakesAtAlarm = isQuiescent && !isEarly;
         if (isQuiescent) {
             ownUrgency = Urgency.NONE;
-            isAlarmEarly = alarm.filter(left -> left.compareTo(MAX_ALARM) > 0).isPresent();
             agenda.cancelAlarm(id);
             alarm.ifPresent(
-                    left -> agenda.setAlarm(id, view.after(isAlarmEarly ? MAX_ALARM : left)));
-            open().ifPresent(OpenReplica::quiesce);
+                    left -> agenda.setAlarm(id, view.after(isEarly ? MAX_ALARM : left)));
         }
+        open().ifPresent(isQuiescent ? OpenReplica::quiesce : OpenReplica::wake);
         publish();
     }
 
     private void publish() {
-        isQuiescent &= life instanceof Opened;
+        wakesAtAlarm &= life instanceof Opened;
         Optional<ReplicaStatus> now =
-                open().map(replica -> replica.status(ownUrgency, isQuiescent))
+                open().map(replica -> replica.status(ownUrgency))
                         .or(() -> desired().map(this::whileClosed));
         boolean exists = !(life instanceof Deleted);
         agenda.update(
                 id,
-                exists && !isQuiescent,
+                open().map(replica -> !replica.isQuiescent()).orElse(exists),
                 open().map(OpenReplica::isOrphaned).orElse(exists),
                 open().filter(OpenReplica::isWaitingCandidate).isPresent());
         if (!now.equals(published) || mustRepublish) {

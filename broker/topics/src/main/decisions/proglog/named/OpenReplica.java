@@ -34,6 +34,7 @@ final class OpenReplica {
     private SyncMark sync = SyncMark.NEVER;
     private boolean isOrphaned = true; // it knows of no leader that is alive
     private boolean isWaitingCandidate;
+    private boolean isQuiescent;
     private boolean hasBirthright; // see Birth
     private boolean isSettled;
     private boolean hasPassedBarrier; // however late
@@ -293,8 +294,17 @@ final class OpenReplica {
 
     /// No poll follows until something changes.
     void quiesce() {
+        isQuiescent = true;
         RaftView raft = seen.orElseThrow();
         sync = sync.tracking(raft.leader(), raft.report().getNext());
+    }
+
+    void wake() {
+        isQuiescent = false;
+    }
+
+    boolean isQuiescent() {
+        return isQuiescent;
     }
 
     /// Returns whether the leader's reports have kept the replica in sync, and do so no longer.
@@ -315,7 +325,7 @@ final class OpenReplica {
     }
 
     /// Before the first poll, the replica does not count as open.
-    ReplicaStatus status(Urgency ownUrgency, boolean isQuiescent) {
+    ReplicaStatus status(Urgency ownUrgency) {
         CopyReport.Builder report = seen.map(this::report).orElseGet(CopyReport::newBuilder);
         report.setIsQuiescent(isQuiescent).setUrgency(ownUrgency.reported());
         boolean hasAllPeers = isQuiescent && replicas.missing() == 0;
