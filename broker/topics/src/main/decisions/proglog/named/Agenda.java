@@ -114,7 +114,9 @@ final class Agenda {
                 ids.add(dirty.removeFirst());
             }
             long pause =
-                    isStartingMany() ? MAX_PAUSE_NANOS : PAUSE_PER_LEADERLESS_NANOS * leaderless.size();
+                    isStartingMany()
+                            ? MAX_PAUSE_NANOS
+                            : PAUSE_PER_LEADERLESS_NANOS * leaderless.size();
             batchNanos = nanos + (dirty.isEmpty() ? Math.min(pause, MAX_PAUSE_NANOS) : 0);
         }
         return ids;
@@ -182,7 +184,9 @@ final class Agenda {
     /// When the next batch, alarm or announcement is due.
     long nextNanos() {
         long batch = urgent.isEmpty() && dirty.isEmpty() ? Long.MAX_VALUE : batchNanos;
-        return isAnnouncementDue() ? 0 : Math.min(batch, alarms.isEmpty() ? batch : alarms.first().nanos());
+        return isAnnouncementDue()
+                ? 0
+                : Math.min(batch, alarms.isEmpty() ? batch : alarms.first().nanos());
     }
 
     private static void put(Set<Long> set, long id, boolean isMember) {

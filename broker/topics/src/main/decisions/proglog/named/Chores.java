@@ -68,7 +68,9 @@ final class Chores {
 
     private void reassign(List<String> members) {
         boolean wasFullyReplicated = isFullyReplicated;
-        isFullyReplicated = members.equals(fullyReplicatedOn) || Replacement.isNeedless(view.catalogue, members);
+        isFullyReplicated =
+                members.equals(fullyReplicatedOn)
+                        || Replacement.isNeedless(view.catalogue, members);
         fullyReplicatedOn = isFullyReplicated ? members : List.of();
         // One more step ends the warning of stuck partitions.
         if (isFullyReplicated && wasFullyReplicated) {

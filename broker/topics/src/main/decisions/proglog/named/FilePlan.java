@@ -52,8 +52,7 @@ record FilePlan(
                             && (isIndispensable(desired.orElseThrow())
                                     || !isLedByAnother.getAsBoolean()) ->
                     Optional.of(
-                            "its files are corrupt, and no other replica is the leader: "
-                                    + reason);
+                            "its files are corrupt, and no other replica is the leader: " + reason);
             default -> Optional.empty();
         };
     }

@@ -127,7 +127,9 @@ final class Lanes {
         if (!state(Lane.FILES).waiting.isEmpty()) {
             filesLimit =
                     Math.clamp(
-                            isLate ? filesLimit / 2 : filesLimit + 1, minFilesLimit, Lane.FILES.limit);
+                            isLate ? filesLimit / 2 : filesLimit + 1,
+                            minFilesLimit,
+                            Lane.FILES.limit);
         }
     }
 

@@ -73,7 +73,8 @@ final class Lifecycle {
             publish();
         } else if (life instanceof Opened(var replica) && mayStayOpen(replica)) {
             lanes.cancel(Lane.FILES, id);
-            agenda.markDirty(id, urgency() == Urgency.IN_USE || (view.isStopping && !replica.isQuiescent()));
+            agenda.markDirty(
+                    id, urgency() == Urgency.IN_USE || (view.isStopping && !replica.isQuiescent()));
             if (replica.losesTrack()) {
                 publish();
             }
@@ -108,7 +109,8 @@ final class Lifecycle {
     }
 
     private boolean isLedByAnother() {
-        return desired().flatMap(partition -> view.replicas(partition).leader())
+        return desired()
+                .flatMap(partition -> view.replicas(partition).leader())
                 .filter(leader -> !leader.name().equals(view.self))
                 .isPresent();
     }
@@ -202,7 +204,8 @@ final class Lifecycle {
                     step.work() instanceof Step.Open opening && birth.takeRight(opening, view.self);
             switch (result) {
                 case Step.Failed(String reason) -> fail(reason);
-                case Step.Corrupt(var files, var corruption) -> life = new Corrupt(files, corruption);
+                case Step.Corrupt(var files, var corruption) ->
+                        life = new Corrupt(files, corruption);
                 case Step.Found(var files) -> life = found((Step.OnFiles) step.work(), files);
                 case Step.Done _, Step.Listed _ -> done(step.work(), hasBirthright);
             }
@@ -265,7 +268,9 @@ final class Lifecycle {
 
     // How soon clients need the partition, as far as any of its replicas knows.
     private Urgency urgency() {
-        return desired().map(partition -> ownUrgency.among(view.replicas(partition))).orElse(ownUrgency);
+        return desired()
+                .map(partition -> ownUrgency.among(view.replicas(partition)))
+                .orElse(ownUrgency);
     }
 
     void onAlarm() {
@@ -311,8 +316,7 @@ final class Lifecycle {
         if (isQuiescent) {
             ownUrgency = Urgency.NONE;
             agenda.cancelAlarm(id);
-            alarm.ifPresent(
-                    left -> agenda.setAlarm(id, view.after(isEarly ? MAX_ALARM : left)));
+            alarm.ifPresent(left -> agenda.setAlarm(id, view.after(isEarly ? MAX_ALARM : left)));
         }
         open().ifPresent(isQuiescent ? OpenReplica::quiesce : OpenReplica::wake);
         publish();
@@ -340,7 +344,8 @@ final class Lifecycle {
     }
 
     private ReplicaStatus whileClosed(LogState partition) {
-        boolean isLost = life instanceof Waiting && assignment().filter(Assignments::votes).isPresent();
+        boolean isLost =
+                life instanceof Waiting && assignment().filter(Assignments::votes).isPresent();
         String why = isLost ? ReplicaSet.LOST_FILES : problem;
         CopyReport.Builder report = CopyReport.newBuilder().setUrgency(ownUrgency.reported());
         report.setProblem(view.shared.problem(id).orElse(why));

@@ -34,7 +34,10 @@ final class NodeCore {
     /// @param polledAt for each node, the time of the last poll of its report that the core has
     ///   handled
     record Status(
-            boolean isCurrent, boolean isOpening, boolean hasHandedOver, Map<String, Long> polledAt) {}
+            boolean isCurrent,
+            boolean isOpening,
+            boolean hasHandedOver,
+            Map<String, Long> polledAt) {}
 
     private final NodeView view;
     private final Lanes lanes;
@@ -84,15 +87,18 @@ final class NodeCore {
     private void dispatch(NodeEvent event) {
         switch (event) {
             case NodeEvent.Tick tick -> tick(tick);
-            case NodeEvent.CatalogueChanged(var catalogue, var shared) -> changed(catalogue, shared);
+            case NodeEvent.CatalogueChanged(var catalogue, var shared) ->
+                    changed(catalogue, shared);
             case NodeEvent.Reported reported -> reported(reported);
             case NodeEvent.RaftChanged(long id) -> with(id, Lifecycle::markDirty);
-            case NodeEvent.RaftFailed(long id, var why) -> with(id, one -> one.takeOutOfService(why));
+            case NodeEvent.RaftFailed(long id, var why) ->
+                    with(id, one -> one.takeOutOfService(why));
             case NodeEvent.ActionFailed(long id, var why) -> with(id, one -> one.actionFailed(why));
             case NodeEvent.Observed(long id, var raft) -> with(id, one -> one.observed(raft));
             case NodeEvent.Quiesced(long id, boolean isQuiescent, var alarm) ->
                     with(id, one -> one.quiesced(isQuiescent, alarm));
-            case NodeEvent.Asked(long id, var urgency) -> with(id, one -> one.raiseUrgency(urgency));
+            case NodeEvent.Asked(long id, var urgency) ->
+                    with(id, one -> one.raiseUrgency(urgency));
             case NodeEvent.Ended(var step, var result) -> ended(step, result);
             case NodeEvent.CpuProbed(boolean isLate) -> lanes.adaptFilesLimit(isLate);
             case NodeEvent.FilesPaused(boolean isPaused) -> lanes.pauseFiles(isPaused);
@@ -160,7 +166,8 @@ final class NodeCore {
     // A node of an earlier version announces no change.
     private long electionPollNanos() {
         boolean isElecting =
-                !agenda.waitingCandidates().isEmpty() || (leaderless > 0 && view.now < electionsNanos);
+                !agenda.waitingCandidates().isEmpty()
+                        || (leaderless > 0 && view.now < electionsNanos);
         return isElecting && view.reports.values().stream().anyMatch(one -> one.getEpoch() == 0)
                 ? reportsPolledNanos + ELECTION_POLL.toNanos()
                 : Long.MAX_VALUE;
@@ -233,7 +240,8 @@ final class NodeCore {
     }
 
     private boolean isLeaderless(long id) {
-        return agenda.waitingCandidates().contains(id) || !(life(id).orElse(null) instanceof ReplicaLife.Opened);
+        return agenda.waitingCandidates().contains(id)
+                || !(life(id).orElse(null) instanceof ReplicaLife.Opened);
     }
 
     private static List<?> condition(NodeReport report) {

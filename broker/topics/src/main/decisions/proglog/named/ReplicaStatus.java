@@ -19,7 +19,8 @@ record ReplicaStatus(
     static boolean needsAnnouncement(Optional<ReplicaStatus> was, Optional<ReplicaStatus> is) {
         CopyReport before = was.map(ReplicaStatus::report).orElse(CopyReport.getDefaultInstance());
         CopyReport now = is.map(ReplicaStatus::report).orElse(CopyReport.getDefaultInstance());
-        return (was.isPresent() && !was.map(ReplicaStatus::group).equals(is.map(ReplicaStatus::group)))
+        return (was.isPresent()
+                        && !was.map(ReplicaStatus::group).equals(is.map(ReplicaStatus::group)))
                 || before.getIsOpen() != now.getIsOpen()
                 || before.getLeads() != now.getLeads()
                 || !before.getProblem().equals(now.getProblem())

@@ -24,7 +24,10 @@ record SyncMark(Optional<Long> caughtUpAt, long target, Optional<String> tracked
 
     /// @param polledAt as in [NodeCore.Status]
     boolean isInSync(long nanos, Map<String, Long> polledAt) {
-        return detached(polledAt).caughtUpAt.filter(then -> nanos - then <= MAX_LAG_NANOS).isPresent();
+        return detached(polledAt)
+                .caughtUpAt
+                .filter(then -> nanos - then <= MAX_LAG_NANOS)
+                .isPresent();
     }
 
     SyncMark afterBarrier(long beganNanos, long nanos) {
@@ -50,7 +53,8 @@ record SyncMark(Optional<Long> caughtUpAt, long target, Optional<String> tracked
 
     /// A mark that no longer tracks the leader's reports, and keeps the time of the last one.
     SyncMark detached(Map<String, Long> polledAt) {
-        return trackedLeader.map(leader -> at(polledAt.getOrDefault(leader, Long.MIN_VALUE), target))
+        return trackedLeader
+                .map(leader -> at(polledAt.getOrDefault(leader, Long.MIN_VALUE), target))
                 .orElse(this);
     }
 

@@ -59,7 +59,8 @@ final class OwnReport {
     private CopyReport report(long id, boolean isDetailed) {
         return open.find(id)
                 .map(replica -> report(replica, isDetailed))
-                .or(() -> link.status(id).map(ReplicaStatus::report).filter(one -> !one.getIsOpen()))
+                .or(() ->
+                        link.status(id).map(ReplicaStatus::report).filter(one -> !one.getIsOpen()))
                 .orElse(CopyReport.getDefaultInstance());
     }
 

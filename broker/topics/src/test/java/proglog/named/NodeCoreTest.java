@@ -423,7 +423,8 @@ final class NodeCoreTest {
                 .forEach(node -> reports(node, report(peer().setTerm(0).setIsOrphaned(true))));
         pass(100);
 
-        assertThat(works()).containsExactly(leads ? new Step.LeadFirstTerm() : new Step.StartElection(1));
+        assertThat(works())
+                .containsExactly(leads ? new Step.LeadFirstTerm() : new Step.StartElection(1));
         end(Work.class, new Step.Done());
         pass(3000);
         assertThat(works()).containsExactly(new Step.StartElection(1));

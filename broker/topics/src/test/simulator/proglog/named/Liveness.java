@@ -55,7 +55,8 @@ final class Liveness {
         if (nanos > limit + timeFor(20 * CpuBudget.REPLICA_POLL)) {
             String what =
                     member.isQuiescent()
-                            ? "%s has been quiescent for %s s without a leader that reaches a majority"
+                            ? "%s has been quiescent for %s s without a leader that reaches a"
+                                    + " majority"
                             : "%s has led for %s s although it is cut off";
             throw new Violation(member.id, what.formatted(member.process.name, nanos / SECOND));
         }
@@ -137,7 +138,8 @@ final class Liveness {
         }
         return nodes.stream()
                 .map(name -> cluster.nodes.get(cluster.index(name)))
-                .flatMap(node -> flaw(node, leader, mustQuiesce).map(why -> node.name + why).stream())
+                .flatMap(node ->
+                        flaw(node, leader, mustQuiesce).map(why -> node.name + why).stream())
                 .findFirst();
     }
 

@@ -48,7 +48,8 @@ enum PlantedFault {
             "if (!before.map(NodeCore::condition)",
             "if (now.isPresent() && !before.map(NodeCore::condition)",
             "has been quiescent for"),
-    A_FAILED_STEP_IS_NOT_RETRIED("Lifecycle", "agenda.setAlarm(id, retryNanos);", "", "is not whole"),
+    A_FAILED_STEP_IS_NOT_RETRIED(
+            "Lifecycle", "agenda.setAlarm(id, retryNanos);", "", "is not whole"),
     FILES_OF_A_PARTITION_THAT_WAS_DELETED_MEANWHILE_STAY(
             "Chores",
             "private boolean hasListed;",
@@ -57,12 +58,18 @@ enum PlantedFault {
     A_FAILED_MEMBER_STAYS_OPEN(
             "NodeCore", "one -> one.takeOutOfService(why)", "Lifecycle::markDirty", "is not whole"),
     A_FAILED_CLOSE_COUNTS_AS_DONE(
-            "Lifecycle", "fail(reason); takeOutOfService(reason);", "fail(reason);", "on an open replica"),
+            "Lifecycle",
+            "fail(reason); takeOutOfService(reason);",
+            "fail(reason);",
+            "on an open replica"),
     A_FOUNDER_THAT_LEAVES_NEVER_CLAIMS("FilePlan", "|| isNewFounder(replica)", "", "has no leader"),
     A_SEED_WITHOUT_ENTRIES_WAITS_FOR_FILES(
             "FileView", "|| seed.getMayBeEmpty()", "", "has no leader"),
     A_RECOVERED_NODE_GETS_NO_LEADERSHIP_BACK(
-            "NodeCore", "markDirty(agenda.interimLeaders());", "", "in place of the preferred leader");
+            "NodeCore",
+            "markDirty(agenda.interimLeaders());",
+            "",
+            "in place of the preferred leader");
 
     // From the tests' classes, because a JVM that several modules share has another directory.
     private static final Path SOURCES =

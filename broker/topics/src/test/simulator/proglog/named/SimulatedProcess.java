@@ -236,7 +236,8 @@ final class SimulatedProcess {
             case NodeAction.Quiesce(long id, var idle) ->
                     inService(id)
                             .map(one -> one.quiesce(idle.toNanos()))
-                            .ifPresent(isQuiescent -> handle(new NodeEvent.Quiesced(id, isQuiescent, alarm())));
+                            .ifPresent(isQuiescent ->
+                                    handle(new NodeEvent.Quiesced(id, isQuiescent, alarm())));
             case NodeAction.Wake(long id) -> inService(id).ifPresent(SimulatedRaft::wake);
             case NodeAction.Publish(long id, var published) -> reports.publish(id, published);
             case NodeAction.Warn(long id, var problem) ->
