@@ -38,8 +38,8 @@ public final class TracedRaft extends ForwardingRaft<Long> {
         this.tracer = tracer;
     }
 
-    /// An engine that starts `engine` below a tracing machine, and returns a `TracedRaft` around
-    /// it.
+    /// Wraps `engine` with tracing. The returned engine wraps the state machine in one that traces
+    /// `apply`, starts `engine` with it, and wraps the resulting Raft in a `TracedRaft`.
     public static NodeConfig.Engine around(NodeConfig.Engine engine, OpenTelemetry telemetry) {
         Tracer tracer = telemetry.getTracer("mylog");
         return (config, machine) ->
