@@ -1,19 +1,29 @@
 package proglog.course;
 
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import proglog.raft.sim.Repeats;
 
 /// A failed check, told as what happened, step by step. `./learn check` prints it whole.
 ///
 /// Steps and sentences that repeat are folded. A story or a line that is still long leaves out its
-/// middle.
+/// middle, but never a step that the promise or the advice cites, as in "step 7". Outside quotes, a
+/// long time is told as people say it: `90500 ms` as `1 minute 30.5 s`.
 public final class Story extends AssertionError {
 
     private static final int FIRST_SHOWN = 6;
     private static final int LAST_SHOWN = 14;
     private static final Pattern LONG_LINE = Pattern.compile("(?m)^(.{300}).{21,}(.{80})$");
+    private static final Pattern CITATION = Pattern.compile("\\b[Ss]tep (\\d{1,9})");
+    private static final Pattern QUOTE_OR_TIME =
+            Pattern.compile(
+                    "`.*?`|\".*?\"|(?<![\\w.,-])([1-9]\\d{3,17}|[1-8]\\d{18}) (ns|ms|s)\\b");
 
     private final String broken;
     private final transient List<String> steps;
@@ -28,7 +38,7 @@ public final class Story extends AssertionError {
     }
 
     private Story(String broken, List<String> steps, String advice, boolean isStall) {
-        super(withShortLines(broken + "\n\n" + text(steps) + advice));
+        super(readable(broken + "\n\n" + text(steps, broken + "\n" + advice) + advice));
         this.broken = broken;
         this.steps = List.copyOf(steps);
         this.advice = advice;
@@ -55,26 +65,56 @@ public final class Story extends AssertionError {
     }
 
     // A line may quote what the reader's code has returned, which has any length.
-    private static String withShortLines(String text) {
-        return LONG_LINE.matcher(text).replaceAll("$1 … $2");
+    private static String readable(String text) {
+        String spoken = QUOTE_OR_TIME.matcher(text).replaceAll(Story::spoken);
+        return LONG_LINE.matcher(spoken).replaceAll("$1 … $2");
     }
 
-    private static String text(List<String> steps) {
-        List<Integer> told = new ArrayList<>(Repeats.told(steps, _ -> false));
-        int afterMiddle = -1;
+    // Nothing is rounded, because a story may be about one nanosecond.
+    private static String spoken(MatchResult match) {
+        if (match.group(1) == null) {
+            return Matcher.quoteReplacement(match.group());
+        }
+        ChronoUnit unit =
+                switch (match.group(2)) {
+                    case "ns" -> ChronoUnit.NANOS;
+                    case "ms" -> ChronoUnit.MILLIS;
+                    default -> ChronoUnit.SECONDS;
+                };
+        Duration time = Duration.of(Long.parseLong(match.group(1)), unit);
+        long nanos = time.toSecondsPart() * 1_000_000_000L + time.toNanosPart();
+        int scale = nanos >= 1_000_000_000 ? 9 : nanos >= 1_000_000 ? 6 : 0;
+        return "%s days %s hours %s minutes %s %s"
+                .formatted(
+                        time.toDays(),
+                        time.toHoursPart(),
+                        time.toMinutesPart(),
+                        BigDecimal.valueOf(nanos, scale).stripTrailingZeros().toPlainString(),
+                        scale == 9 ? "s" : scale == 6 ? "ms" : "ns")
+                .replaceAll("(?<![\\d.])0 \\w+ ?", "")
+                .replaceAll("(?<![\\d.])(1 (?:day|hour|minute))s", "$1")
+                .strip();
+    }
+
+    private static String text(List<String> steps, String verdict) {
+        List<Integer> cited =
+                CITATION.matcher(verdict)
+                        .results()
+                        .map(citation -> Integer.parseInt(citation.group(1)) - 1)
+                        .toList();
+        List<Integer> unfolded = Repeats.told(steps, cited::contains);
+        List<Integer> told = new ArrayList<>(unfolded);
         if (told.size() > FIRST_SHOWN + 1 + LAST_SHOWN) {
-            told.subList(FIRST_SHOWN, told.size() - LAST_SHOWN).clear();
-            afterMiddle = told.get(FIRST_SHOWN);
+            told.subList(FIRST_SHOWN, told.size() - LAST_SHOWN).retainAll(cited);
         }
         StringBuilder text = new StringBuilder();
         int next = 0;
         for (int place : told) {
             if (place > next) {
+                boolean areAlike = unfolded.get(unfolded.indexOf(next - 1) + 1) == place;
                 text.append(
                         "      (%s more steps%s)\n"
-                                .formatted(
-                                        place - next,
-                                        place == afterMiddle ? "" : " like those above"));
+                                .formatted(place - next, areAlike ? " like those above" : ""));
             }
             next = place + 1;
             text.append("%4s. %s\n".formatted(next, Repeats.fold(steps.get(place))));

@@ -45,6 +45,29 @@ final class StoryTest {
     }
 
     @Test
+    void keepsTheStepsThatItCites() {
+        List<String> different = IntStream.range(1, 101).mapToObj("x"::repeat).toList();
+        List<String> alike = IntStream.range(1, 101).mapToObj("read %s"::formatted).toList();
+
+        assertThat(new Story("Broken.", different, "Step 9 matters."))
+                .hasMessageContaining("(2 more steps)\n   9. xxxxxxxxx\n      (77 more steps)\n");
+        assertThat(new Story("Broken since step 40.", alike, "Advice."))
+                .hasMessageContaining("  40. read 40\n      (59 more steps like those above)\n");
+    }
+
+    @Test
+    void tellsLongTimesAsPeopleSayThem() {
+        String times =
+                "250 ms, 3600000000 ms, 90500 ms, 3600 s, 2000000001 ns, 1500000 ns, 1001 ns, `$"
+                        + " 1000 ms`";
+
+        assertThat(new Story(times, List.of(), ""))
+                .hasMessageStartingWith(
+                        "250 ms, 41 days 16 hours, 1 minute 30.5 s, 1 hour, 2.000000001 s, 1.5 ms,"
+                                + " 1001 ns, `$ 1000 ms`");
+    }
+
+    @Test
     void namesTheThreadThatHoldsTheLockOfAnother() throws InterruptedException {
         Object lock = new Object();
         var end = new CompletableFuture<String>();

@@ -83,11 +83,7 @@ final class Waiters extends Steps implements AutoCloseable {
     /// Only starts the reader.
     Reader begin(long offset, Duration timeout) {
         String name = "reader " + ++readers;
-        String time =
-                timeout.toDays() > 0
-                        ? timeout.toDays() + " days"
-                        : timeout.equals(HOUR) ? "1 hour" : timeout.toNanos() / 1e6 + " ms";
-        step("%s called await(%s, %s)".formatted(name, offset, time));
+        step("%s called await(%s, %s ns)".formatted(name, offset, timeout.toNanos()));
         return new Reader(name, offset, start(() -> awaitInFull(offset, timeout)));
     }
 

@@ -21,6 +21,7 @@ public final class Draws {
     private final Tape tape = Tape.blank();
     private Tape recording = tape;
     private @Nullable Tape playing;
+    private int plainArrays;
 
     private Draws(long seed, @Nullable Tape playing) {
         this.random = new SplittableRandom(seed);
@@ -88,10 +89,12 @@ public final class Draws {
         return draw(SEEDS - 1, () -> random.nextInt(SEEDS));
     }
 
-    /// Any bytes, which need not be text.
+    /// Any bytes, which need not be text. The plainest choice has other bytes each time, so that a
+    /// shrunk run tells its values apart.
     public byte[] bytes(int length) {
         byte[] bytes = new byte[length];
-        new Random(seed()).nextBytes(bytes);
+        long seed = seed();
+        new Random(seed > 0 ? seed : SEEDS + plainArrays++).nextBytes(bytes);
         return bytes;
     }
 

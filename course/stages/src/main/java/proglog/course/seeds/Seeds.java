@@ -20,7 +20,9 @@ public record Seeds(int count, int tries) {
     // Only an answer that is very slow meets this bound, and may then get a longer story.
     private static final Duration LONGEST_SEARCH = Duration.ofSeconds(10);
     private static final Pattern PARTICULARS =
-            Pattern.compile("`[^`]*`|\"[^\"]*\"|\\[[^\\]]*]|-?\\d[\\d,.]*");
+            Pattern.compile(
+                    "`[^`]*`|\"[^\"]*\"|\\[[^\\]]*]"
+                            + "|(-?\\d[\\d,.]*( (ns|ms|s|minutes?|hours?|days?)\\b)? ?)");
 
     /// One run, on a new instance of the reader's code.
     public interface Script {
@@ -30,7 +32,7 @@ public record Seeds(int count, int tries) {
 
     private record Failure(Tape tape, Story story) {
 
-        // The first sentence names the rule, apart from its numbers and quoted values.
+        // The first sentence names the rule, apart from its numbers, times and quoted values.
         String rule() {
             String first = String.valueOf(story.getMessage()).lines().findFirst().orElse("");
             return PARTICULARS.matcher(first).replaceAll("");

@@ -7,7 +7,8 @@
 /// The choices of a run are recorded on a [Tape]. The [Shrinker] cuts steps out of a failed run's
 /// tape and lowers its values, and plays the script again with each shorter tape. So a script needs
 /// no code for shrinking, but it has to make sense with any tape: each step looks at the state that
-/// it meets, and the lowest choice is the plainest.
+/// it meets, and the lowest choice is the plainest. Most values of a shrunk run are the plainest,
+/// so that choice stands for another word each time.
 @NullMarked
 package proglog.course.seeds;
 

@@ -40,6 +40,25 @@ final class SeedsTest {
     }
 
     @Test
+    void shrinksATimeThroughItsUnits() {
+        Seeds.Script late =
+                draws -> {
+                    long millis = draws.between(0, 1L << 40);
+                    new Steps().require(millis <= 700, "It takes %s ms now.".formatted(millis), "");
+                };
+
+        assertThatThrownBy(() -> Seeds.of(20).check(late))
+                .hasMessageStartingWith("It takes 701 ms");
+    }
+
+    @Test
+    void givesThePlainestArraysDifferentBytes() {
+        Draws plainest = Draws.from(Tape.blank());
+
+        assertThat(plainest.bytes(4)).isNotEqualTo(plainest.bytes(4));
+    }
+
+    @Test
     void tellsTheFewestStepsAndTheLeastValues() {
         assertThatThrownBy(() -> Seeds.of(20).check(SeedsTest::queue))
                 .hasMessage(
