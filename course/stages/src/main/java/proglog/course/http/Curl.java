@@ -29,9 +29,6 @@ import tools.jackson.databind.node.MissingNode;
 /// of a story. For one thread only.
 final class Curl implements AutoCloseable {
 
-    static final String APART =
-            "Threads share the handler's fields, so keep a request's state in local variables.";
-
     private final HttpServer server;
     private final HttpClient client;
     private final List<Throwable> thrown; // by the handler; the JDK's server would hide them
@@ -76,11 +73,13 @@ final class Curl implements AutoCloseable {
         steps.add(step);
     }
 
-    Answer call(String method, String path, String body) {
-        return Actor.unchecked(() -> send(method, path, body));
+    /// @param advice what is unusual about this request, in case it gets no response
+    Answer call(String method, String path, String body, String advice) {
+        return Actor.unchecked(() -> send(method, path, body, advice));
     }
 
-    private Answer send(String method, String path, String body) throws InterruptedException {
+    private Answer send(String method, String path, String body, String advice)
+            throws InterruptedException {
         StallWatch.progress();
         steps.add("%s %s %s".formatted(method, path, shortened(body)).strip());
         URI uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
@@ -97,7 +96,7 @@ final class Curl implements AutoCloseable {
             }
             HttpResponse<String> response = pending.get(5, TimeUnit.SECONDS);
             if (!thrown.isEmpty() && handled.tryAcquire(1, TimeUnit.SECONDS)) {
-                throw unanswered(); // the JDK's client has tried a second time
+                throw unanswered(advice); // the JDK's client has tried a second time
             }
             thrown.clear();
             steps.add(
@@ -108,17 +107,17 @@ final class Curl implements AutoCloseable {
                                     shortened(response.body())));
             return new Answer(response);
         } catch (ExecutionException | TimeoutException _) {
-            throw unanswered();
+            throw unanswered(advice);
         }
     }
 
-    private Story unanswered() {
+    private Story unanswered(String advice) {
         if (thrown.isEmpty()) {
             return story(
                     "The last request got no complete response.",
                     "Send the headers with the body's length in bytes, write the body, and close"
                             + " the exchange. "
-                            + APART);
+                            + advice);
         }
         if (thrown.getLast() instanceof UnsupportedOperationException notWritten) {
             throw notWritten;
@@ -127,9 +126,7 @@ final class Curl implements AutoCloseable {
         Story story =
                 story(
                         "The last request got no response: the server closed the connection.",
-                        "Catch the exception, and respond with 400 for the client's mistake or 500"
-                                + " for the log's. "
-                                + APART);
+                        "No exception may leave handle. " + advice);
         story.initCause(thrown.getLast());
         return story;
     }

@@ -46,9 +46,12 @@ public abstract class HttpChecks {
 
     @Test
     void answers400ToABadRequest() throws Exception {
-        try (Requests client = new Requests(new SharedLog(newLog(), 0), this::handler)) {
-            client.post(Values.of("hello").getFirst(), 0);
-            Requests.BAD.forEach(client::botch);
+        Log log = newLog();
+        log.append(Values.of("hello"));
+        for (String bad : Requests.BAD) { // each in a story of its own
+            try (Requests client = new Requests(new SharedLog(log, 0), this::handler)) {
+                client.botch(bad);
+            }
         }
     }
 
@@ -68,7 +71,9 @@ public abstract class HttpChecks {
 
     @Test
     void keepsTwoRequestsApart() throws Exception {
-        String advice = "Another request arrived during this append. " + Curl.APART;
+        String advice =
+                "Another request arrived during an append. Threads share the handler's fields, so"
+                        + " keep a request's state in local variables.";
         CompletableFuture<Boolean> entered = new CompletableFuture<>();
         CompletableFuture<Boolean> resumed = new CompletableFuture<>();
         SharedLog log = new SharedLog(newLog(), 0);
@@ -81,9 +86,9 @@ public abstract class HttpChecks {
         try (Curl one = Curl.serve(handler);
                 Curl other = Curl.serve(handler);
                 Actor<Curl.Answer> first =
-                        Actor.start(() -> one.call("POST", "/", Requests.HELLO))) {
+                        Actor.start(() -> one.call("POST", "/", Requests.HELLO, advice))) {
             entered.completeOnTimeout(true, 5, TimeUnit.SECONDS).join();
-            Curl.Answer second = other.call("POST", "/", Requests.HELLO);
+            Curl.Answer second = other.call("POST", "/", Requests.HELLO, advice);
             resumed.complete(true);
             first.result().expect("{\"offset\":0}", advice);
             second.expect("{\"offset\":1}", advice);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import proglog.course.Checks;
 import proglog.course.Log;
@@ -48,7 +48,7 @@ public abstract class ListChecks {
                     create.run();
                     draws.steps(
                             30,
-                            Move.of(6, () -> draws.oneOf(all).append(batch(draws), draws.oneIn(2))),
+                            Move.of(6, () -> append(draws.oneOf(all), draws)),
                             Move.of(8, () -> read(draws.oneOf(all), draws)),
                             Move.of(2, () -> draws.oneOf(all).end()),
                             Move.of(1, create).when(() -> all.size() < 2));
@@ -65,10 +65,16 @@ public abstract class ListChecks {
         draws.steps(2, () -> log.read(offset, draws.oneIn(2)));
     }
 
-    private static List<byte[]> batch(Draws draws) {
+    private static void append(ListModel log, Draws draws) {
+        log.append(batch(draws, log.size()), draws.oneIn(2));
+    }
+
+    private static List<byte[]> batch(Draws draws, long first) {
         if (draws.oneIn(20)) { // the same array in each place
             return Collections.nCopies(draws.between(2, 2_100), draws.bytes(2));
         }
-        return Stream.generate(() -> Values.drawn(draws)).limit(draws.between(1, 5)).toList();
+        return LongStream.range(first, first + draws.between(1, 5))
+                .mapToObj(offset -> Values.drawn(draws, offset))
+                .toList();
     }
 }

@@ -40,6 +40,9 @@ final class Requests implements AutoCloseable {
             GET|/records/one||The offset is not a number.|400
             GET|/records/0x0||The offset is not a number.|400
             GET|/?offset=0a||The offset is not a number.|400
+            GET|/?offset=||The offset is empty, which is not a number.|400
+            GET|/?offset||The offset is missing.|400 404
+            GET|/records/||That path has no offset.|404 400
             GET|/records/0/0||That path has no offset.|404 400
             GET|/?xoffset=0||The offset is missing.|400 404
             GET|/records/18446744073709551616||That offset is no long.|400 404
@@ -52,6 +55,8 @@ final class Requests implements AutoCloseable {
     static final List<Integer> FORMS = List.of(0, 1, 2);
     static final List<String> NO_ROUTES =
             List.of("/other/0", "/other?offset=0", "/other/", "/recordset/0", "/other/records/0");
+
+    private static final String VALID = "The request is valid, and the log has not failed.";
 
     private final SharedLog log;
     private final Curl curl;
@@ -66,9 +71,9 @@ final class Requests implements AutoCloseable {
         long first = log.end();
         draws.steps(
                 24,
-                Move.of(4, () -> post(Values.drawn(draws), draws.between(0, 2))),
+                Move.of(4, () -> post(Values.drawn(draws, log.end()), draws.between(0, 2))),
                 Move.of(8, () -> get(Values.offset(draws, first, log.end()), draws.oneOf(FORMS))),
-                Move.of(2, () -> postBesideAnother(Values.drawn(draws))),
+                Move.of(2, () -> postBesideAnother(Values.drawn(draws, log.end()))),
                 Move.of(3, () -> fail(draws)),
                 Move.of(1, () -> botch(draws.oneOf(BAD))),
                 Move.of(
@@ -86,7 +91,7 @@ final class Requests implements AutoCloseable {
         String body = HELLO.replace("aGVsbG8=", base64);
         body = style == 1 ? " " + body.replace(":", " :\t") + " " : body;
         body = style == 2 ? body.replace("=", "\\u003d") : body;
-        curl.call("POST", "/", body)
+        call("POST", "/", body, VALID)
                 .expect(
                         "{\"offset\":%s}".formatted(offset),
                         "Append once. Other clients append, too, so respond with the long that"
@@ -110,13 +115,23 @@ final class Requests implements AutoCloseable {
 
     /// @param form 0 for the offset in the path, 1 in the query, 2 in the body
     void get(long offset, int form) {
-        judge(offset, ask(offset, form));
+        judge(offset, ask(offset, form, VALID));
     }
 
-    private Curl.Answer ask(long offset, int form) {
+    private Curl.Answer ask(long offset, int form, String advice) {
         return form == 2
-                ? curl.call("GET", "/", "{\"offset\":%s}".formatted(offset))
-                : curl.call("GET", (form == 0 ? "/records/" : "/?offset=") + offset, "");
+                ? call("GET", "/", "{\"offset\":%s}".formatted(offset), advice)
+                : call("GET", (form == 0 ? "/records/" : "/?offset=") + offset, "", advice);
+    }
+
+    private Curl.Answer call(String method, String path, String body, String advice) {
+        Curl.Answer answer = curl.call(method, path, body, advice);
+        if (log.isClosed) {
+            throw curl.story(
+                    "The handler has closed the log, which later requests still need.",
+                    "Close only the exchange.");
+        }
+        return answer;
     }
 
     private void judge(long offset, Curl.Answer answer) {
@@ -143,7 +158,10 @@ final class Requests implements AutoCloseable {
         var _ = log.failOnce(failure);
         long last = log.end() - 1;
         boolean reads = draws.oneIn(2) && last >= 0;
-        Curl.Answer answer = reads ? ask(last, draws.oneOf(FORMS)) : curl.call("POST", "/", HELLO);
+        String advice =
+                "Catch the exception of the log, and respond with 500. Its message may be null.";
+        Curl.Answer answer =
+                reads ? ask(last, draws.oneOf(FORMS), advice) : call("POST", "/", HELLO, advice);
         if (log.failOnce(null) || !reads) {
             answer.expectError("500", "The log's IOException is not the client's mistake.");
         } else { // a record never changes, so the handler may know it
@@ -159,7 +177,10 @@ final class Requests implements AutoCloseable {
     void botch(String bad) {
         String[] parts = bad.split("\\|", -1);
         long end = log.end();
-        curl.call(parts[0], parts[1], parts[2]).expectError(parts[4], parts[3]);
+        String advice =
+                "%s So respond with %s for the client's mistake."
+                        .formatted(parts[3], parts[4].replace(" ", " or "));
+        call(parts[0], parts[1], parts[2], advice).expectError(parts[4], parts[3]);
         if (log.end() != end) {
             throw curl.story("A bad request appended a record.", "Check first, then append.");
         }

@@ -11,6 +11,7 @@ import proglog.course.Log;
 /// The log that a handler gets: it may be long, fail, and have other clients. For many threads.
 final class SharedLog implements Log {
 
+    volatile boolean isClosed;
     private final Log records;
     private final long first;
     private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
@@ -66,6 +67,11 @@ final class SharedLog implements Log {
     @Override
     public boolean await(long offset, Duration timeout) {
         return offset < end();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
     }
 
     private void failIfPlanned() throws IOException {

@@ -27,10 +27,10 @@ final class Values {
         return IntStream.rangeClosed(1, count).mapToObj(i -> (name + i).getBytes(UTF_8)).toList();
     }
 
-    /// A short text, any bytes, or zeros.
-    static byte[] drawn(Draws draws) {
+    /// A short text, any bytes, or zeros. The plainest is a letter that depends on its `offset`.
+    static byte[] drawn(Draws draws, long offset) {
         if (!draws.oneIn(2)) {
-            return draws.oneOf(of("a", "b", "", " c\n"));
+            return draws.oneOf(of(Character.toString('a' + (int) (offset % 20)), "b", "", " c\n"));
         }
         int length = draws.between(0, draws.oneIn(10) ? 150_000 : 300);
         return draws.oneIn(4) ? new byte[length] : draws.bytes(length);
