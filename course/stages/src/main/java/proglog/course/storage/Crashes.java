@@ -29,6 +29,9 @@ record Crashes(Subject subject, Names names, int splits) {
     static final String RECOVERY =
             "The log had recovered from the first crash. Does open truncate the file behind the"
                     + " last intact frame and then sync it, and does the next append write there?";
+    private static final String NOTHING_LOST =
+            "All that was written had been synced. Has append written its records when it returns,"
+                    + " and does open cope with a file that is missing or still empty?";
 
     /// The ways in which another thread may look for the record at an offset.
     static final List<String> LOOKS = List.of("end", "await", "read");
@@ -47,8 +50,12 @@ record Crashes(Subject subject, Names names, int splits) {
         return moment.after(PowerCut.losingBytes(names));
     }
 
-    String advice() {
-        return names == Names.ALL ? SYNC : SYNC + "\n" + NAMES;
+    /// For a failure after [#lost].
+    String advice(Moment moment) {
+        if (moment.disk().unsyncedBytes().isEmpty()) {
+            return forgetsNames(moment.disk()) ? NAMES : NOTHING_LOST;
+        }
+        return forgetsNames(moment.disk()) ? SYNC + "\n" + NAMES : SYNC;
     }
 
     /// Holds the sync with this number of an append up, while another thread looks for its records.
@@ -93,7 +100,7 @@ record Crashes(Subject subject, Names names, int splits) {
                         run.stop();
                     });
             // The plainest story first: a power cut, and no restart before it.
-            moments.forEach(moment -> subject.verify(lost(moment), advice()));
+            moments.forEach(moment -> subject.verify(lost(moment), advice(moment)));
             for (Moment moment : moments) {
                 cuts(moment.disk()).forEach(cut -> goOn(moment.after(cut), advice(cut)));
                 goOn(moment.killed(), advice(Tear.PREFIX));

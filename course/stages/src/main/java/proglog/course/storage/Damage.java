@@ -20,6 +20,10 @@ record Damage(Subject subject, Moment whole, String advice) {
     static final String GAP =
             "Only the last segment can have a torn write. Does open throw an IOException if a"
                     + " segment does not begin at the offset where the one before it ends?";
+    private static final String RESTARTED =
+            "The first append after open has to prove that the records before it were synced. Is"
+                + " `synced` in its frames the position where it began, also if an earlier process"
+                + " wrote those records?";
     private static final String VERIFY =
             "A bit can flip at any time. Does read verify the length and the checksum each time,"
                     + " and throw an IOException if they are wrong?";
@@ -33,6 +37,7 @@ record Damage(Subject subject, Moment whole, String advice) {
     /// Flips bits in copies of the log's disk, whose last write may be torn as well.
     static void drawWhileClosed(Life life, Draws draws) {
         Run run = life.run();
+        String proof = life.hasOnlyOldRecords() ? RESTARTED : PROOF;
         run.append(life.value());
         Moment now = run.now().killed();
         if (draws.oneIn(4)) {
@@ -44,8 +49,9 @@ record Damage(Subject subject, Moment whole, String advice) {
                             .map(life::crashed)
                             .orElse(now);
         }
-        life.advise(life.has(Stage.SEGMENTS) ? PROOF + "\n" + GAP : PROOF);
-        Damage damage = new Damage(life.crashes().subject(), now, run.advice());
+        boolean mayHaveAGap = life.has(Stage.SEGMENTS) && now.disk().contents().size() > 1;
+        String advice = mayHaveAGap ? proof + "\n" + GAP : proof;
+        Damage damage = new Damage(life.crashes().subject(), now, advice);
         draws.steps(5, () -> damage.whileClosed(flip(damage.whole().disk(), draws)));
     }
 

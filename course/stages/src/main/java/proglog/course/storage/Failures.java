@@ -36,6 +36,8 @@ record Failures(Life life, Draws draws) {
             run.require(!wentOn, WENT_ON);
             // Until the power fails, the page cache shows bytes that will never reach the disk.
             life.start(life.crashes().lost(run.now()));
+        } else {
+            life.retract(FAILED_SYNC);
         }
     }
 
@@ -48,6 +50,8 @@ record Failures(Life life, Draws draws) {
         if (faults.hasStruck()) {
             life.run().history().say("Somebody makes room on the disk.");
             goOn();
+        } else {
+            life.retract(FULL_DISK);
         }
     }
 

@@ -46,13 +46,30 @@ final class History {
     private final List<Step> steps = new ArrayList<>();
     private final NavigableMap<Long, String> promised = new TreeMap<>();
     private final List<List<String>> unanswered = new ArrayList<>();
+    private final List<String> advice = new ArrayList<>(); // for what the steps have met
 
     synchronized History copy() {
         History copy = new History();
         copy.steps.addAll(steps);
         copy.promised.putAll(promised);
         copy.unanswered.addAll(unanswered);
+        copy.advice.addAll(advice);
         return copy;
+    }
+
+    /// Adds a cause that these steps allow. It does not reach a copy that was made before.
+    synchronized void advise(String more) {
+        advice.addFirst(more);
+    }
+
+    /// Takes the advice back for a cause that later steps have ruled out.
+    synchronized void retract(String unmet) {
+        advice.remove(unmet);
+    }
+
+    /// The causes that these steps allow, the latest first.
+    synchronized List<String> advice() {
+        return advice.stream().distinct().toList();
     }
 
     synchronized void say(String sentence) {

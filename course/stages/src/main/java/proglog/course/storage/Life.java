@@ -1,9 +1,11 @@
 package proglog.course.storage;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.SequencedSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import proglog.course.disk.PowerCut;
@@ -40,9 +42,10 @@ final class Life implements AutoCloseable {
     private final Stage stage;
     private final Draws draws;
     private final boolean transfersParts;
-    private final SequencedSet<String> advice = new LinkedHashSet<>(); // for what it has met
     private Subject subject;
     private Run run;
+    private long found; // how many records the last open has found
+    private int words;
 
     Life(Subject subject, Stage stage, Draws draws) {
         this.subject = subject;
@@ -101,8 +104,22 @@ final class Life implements AutoCloseable {
     }
 
     void advise(String more) {
-        advice.addFirst(more);
-        run.advise(String.join("\n", advice));
+        run.history().advise(more);
+        run.advise(advice(run.history()));
+    }
+
+    void retract(String unmet) {
+        run.history().retract(unmet);
+        run.advise(advice(run.history()));
+    }
+
+    private static String advice(History history) {
+        return history.advice().isEmpty() ? RECORDS : String.join("\n", history.advice());
+    }
+
+    /// Whether the log has records, and all of them are from earlier processes.
+    boolean hasOnlyOldRecords() {
+        return found > 0 && found == run.history().end();
     }
 
     private void append() {
@@ -113,7 +130,8 @@ final class Life implements AutoCloseable {
     private void requireDurable() {
         Moment now = run.now();
         if (has(Stage.POWER_CUT) && crashes().endangers(now)) {
-            subject.verify(crashes().lost(now), run.advice() + "\n" + crashes().advice());
+            now.history().advise(crashes().advice(now));
+            subject.verify(crashes().lost(now), advice(now.history()));
         }
     }
 
@@ -186,21 +204,31 @@ final class Life implements AutoCloseable {
             boolean isAnywhere = unsynced.isEmpty() || draws.oneIn(4);
             start(crashed(draws.oneOf(isAnywhere ? moments : unsynced)));
         } else { // the write is whole
-            advise(UNSYNCED);
-            start((unsynced.isEmpty() ? moments : unsynced).getLast().killed());
+            start(killed((unsynced.isEmpty() ? moments : unsynced).getLast()));
         }
     }
 
     Moment crashed(Moment moment) {
         if (!has(Stage.POWER_CUT) || draws.oneIn(3)) {
-            return moment.killed();
+            return killed(moment);
         }
         PowerCut cut =
                 has(Stage.TORN_WRITE)
                         ? crashes().drawn(moment.disk(), draws)
                         : PowerCut.losingBytes(Names.ALL);
-        advise(Crashes.advice(cut));
-        return moment.after(cut);
+        Moment after = moment.after(cut);
+        if (crashes().endangers(moment)) { // a crash that finds everything synced is no cause
+            after.history().advise(Crashes.advice(cut));
+        }
+        return after;
+    }
+
+    private Moment killed(Moment moment) {
+        Moment after = moment.killed();
+        if (has(Stage.POWER_CUT) && !moment.disk().unsyncedBytes().isEmpty()) {
+            after.history().advise(UNSYNCED);
+        }
+        return after;
     }
 
     /// Starts the next process on the disk of that moment.
@@ -209,7 +237,7 @@ final class Life implements AutoCloseable {
             Failures.failEachSyncOfOpen(subject, moment);
         }
         run.close();
-        run = subject.at(moment, advice.isEmpty() ? RECORDS : String.join("\n", advice));
+        run = subject.at(moment, advice(moment.history()));
         if (transfersParts) {
             run.disk().faults().transferParts();
         }
@@ -222,6 +250,10 @@ final class Life implements AutoCloseable {
         } else {
             run.open();
             requireDurable();
+        }
+        found = run.history().end();
+        if (run.disk().unsyncedBytes().isEmpty()) {
+            retract(UNSYNCED);
         }
     }
 
@@ -239,14 +271,16 @@ final class Life implements AutoCloseable {
 
     String value() {
         if (!draws.oneIn(2)) {
-            return draws.oneOf(StorageChecks.FRUIT);
+            List<String> fruit = new ArrayList<>(StorageChecks.FRUIT);
+            Collections.rotate(fruit, -words++); // so that the plainest values differ
+            return draws.oneOf(fruit);
         }
         // With its header, a frame may just fill a buffer or a page.
         int most = draws.oneIn(10) ? 1 << draws.oneOf(List.of(12, 13, 15, 16)) : 0;
         int bytes = most > 0 ? most + 1 - draws.between(0, 20) : draws.between(0, 300);
         return draws.oneIn(3)
                 ? draws.oneOf(List.of("\0", "\377", "\n")).repeat(bytes)
-                : StorageChecks.anyBytes(draws.seed(), bytes);
+                : new String(draws.bytes(bytes), ISO_8859_1);
     }
 
     @Override
