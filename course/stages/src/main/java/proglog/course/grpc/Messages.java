@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import proglog.course.seeds.Draws;
@@ -50,22 +51,24 @@ final class Messages {
         return ConsumeResponse.newBuilder().setRecord(record).build();
     }
 
-    static ByteString anyValue(Draws draws) {
+    /// @param count numbers the values of a run, so that the plainest ones differ
+    static ByteString anyValue(Draws draws, IntSupplier count) {
+        String plain = Character.toString('a' + count.getAsInt() % 26);
         return switch (draws.between(0, 3)) {
             case 1 -> ByteString.EMPTY;
             case 2 ->
                     ByteString.copyFrom(
                             draws.bytes(draws.between(1, draws.oneIn(8) ? 1_100_000 : 8)));
             default ->
-                    ByteString.copyFromUtf8(draws.oneOf(List.of("a", "b", "cc", " d\n", "eeee")));
+                    ByteString.copyFromUtf8(draws.oneOf(List.of(plain, "b", "cc", " d\n", "eeee")));
         };
     }
 
     /// Mostly a few values, and now and then up to `most`.
-    static List<ByteString> anyValues(Draws draws, int most) {
+    static List<ByteString> anyValues(Draws draws, IntSupplier count, int most) {
         return draws.oneIn(10)
                 ? numbers(draws.between(1, most))
-                : Stream.generate(() -> anyValue(draws)).limit(draws.between(1, 4)).toList();
+                : Stream.generate(() -> anyValue(draws, count)).limit(draws.between(1, 4)).toList();
     }
 
     static List<ByteString> numbers(int count) {
@@ -73,19 +76,19 @@ final class Messages {
     }
 
     /// Now and then it has both a record and values, or neither.
-    static ProduceRequest anyRequest(Draws draws, int mostValues) {
+    static ProduceRequest anyRequest(Draws draws, IntSupplier count, int mostValues) {
         var request =
                 ProduceRequest.newBuilder()
                         .setProducerId(draws.oneOf(LABELS))
                         .setSequence(draws.oneOf(LABELS));
         boolean hasValues = draws.oneIn(2);
         if (hasValues) {
-            request.addAllValues(anyValues(draws, mostValues));
+            request.addAllValues(anyValues(draws, count, mostValues));
         }
         if (hasValues == draws.oneIn(10)) {
             request.setRecord(
                     Record.newBuilder()
-                            .setValue(anyValue(draws))
+                            .setValue(anyValue(draws, count))
                             .setOffset(draws.oneIn(4) ? 9 : 0));
         }
         return request.build();

@@ -29,6 +29,7 @@ final class Traffic {
     private final Scene scene;
     private final Draws draws;
     private Sent last = new Sent(Messages.produceRecord("a"));
+    private int drawn; // values
 
     Traffic(Scene scene, Draws draws) {
         this.scene = scene;
@@ -83,7 +84,9 @@ final class Traffic {
                         draws.oneIn(4));
         last =
                 new Sent(
-                        draws.oneIn(6) ? last.request() : Messages.anyRequest(draws, mostValues),
+                        draws.oneIn(6)
+                                ? last.request()
+                                : Messages.anyRequest(draws, () -> drawn++, mostValues),
                         fate);
         return last;
     }
@@ -93,7 +96,7 @@ final class Traffic {
     }
 
     void fill() {
-        List<ByteString> values = Messages.anyValues(draws, MOST_NEW_RECORDS);
+        List<ByteString> values = Messages.anyValues(draws, () -> drawn++, MOST_NEW_RECORDS);
         if (draws.oneIn(6)) {
             long offset = scene.log.end() + draws.between(0, values.size() - 1);
             Failure failure = anyFailure();
