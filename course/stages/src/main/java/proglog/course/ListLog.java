@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A node's local log, in memory, so that no check depends on the reader's chapter 3. Its records
-/// outlive `close`, as those of a file do. For many threads.
+/// A node's local log, in memory, so that no check depends on the reader's chapter 3. After `close`
+/// it rejects appends, reads and waits, and a check can still look at its records. For many
+/// threads.
 public final class ListLog implements Log {
 
     /// An offset beyond 32 bits, at which a check lets a long log begin.
@@ -33,6 +34,7 @@ public final class ListLog implements Log {
 
     @Override
     public synchronized long append(List<byte[]> values) throws IOException {
+        requireOpen();
         if (values.isEmpty()) {
             throw new Story(
                     "Log.append was called with no value, and it takes one or more.",
@@ -50,6 +52,7 @@ public final class ListLog implements Log {
 
     @Override
     public synchronized Optional<byte[]> read(long offset) {
+        requireOpen();
         if (offset < 0 || offset >= end()) {
             return Optional.empty();
         }
@@ -66,6 +69,7 @@ public final class ListLog implements Log {
 
     @Override
     public synchronized boolean await(long offset, Duration timeout) throws InterruptedException {
+        requireOpen();
         long deadline = System.nanoTime() + NANOSECONDS.convert(timeout);
         while (offset >= end() && deadline - System.nanoTime() > 0) {
             NANOSECONDS.timedWait(this, deadline - System.nanoTime());
@@ -76,6 +80,12 @@ public final class ListLog implements Log {
     @Override
     public synchronized void close() {
         wasClosed = true;
+    }
+
+    private void requireOpen() {
+        if (wasClosed) {
+            throw new IllegalStateException("the log is closed");
+        }
     }
 
     public synchronized boolean wasClosed() {

@@ -17,7 +17,6 @@ import proglog.LogUnavailableException;
 import proglog.consensus.Consensus;
 import proglog.consensus.EngineKind;
 import proglog.consensus.StateMachine;
-import proglog.course.ListLog;
 import proglog.course.Log;
 import proglog.course.Story;
 
@@ -61,11 +60,10 @@ public record Comparison(Function<Log, StateMachine<Long>> machine, Factory line
     }
 
     Outcome play(EngineKind engine, Path folder) throws IOException {
-        Map<Path, Log> disks = new HashMap<>();
         var design =
                 new LocalCluster.Design(
                         engine,
-                        home -> disks.computeIfAbsent(home, _ -> new ListLog()),
+                        LocalCluster.inMemory(),
                         machine,
                         (raft, local) -> linearizable.create(raft, local, TIMEOUT));
         Map<String, String> rows = new LinkedHashMap<>();

@@ -53,4 +53,12 @@ final class FailingLog implements Log {
     public boolean await(long offset, Duration timeout) {
         return offset < end(); // no other thread appends
     }
+
+    @Override
+    public void close() {
+        throw story.story(
+                "The machine closes the log, which later commands and reads still need.",
+                "Whoever has opened the log closes it. Keep it out of a try with resources.",
+                null);
+    }
 }

@@ -20,6 +20,7 @@ import proglog.consensus.ConsensusConfig;
 import proglog.consensus.EngineKind;
 import proglog.consensus.StateMachine;
 import proglog.course.Engines;
+import proglog.course.ListLog;
 import proglog.course.Log;
 import proglog.course.Story;
 
@@ -56,6 +57,16 @@ final class LocalCluster implements AutoCloseable {
         this.design = design;
         this.folder = folder;
         this.audience = audience;
+    }
+
+    /// Logs in memory. A node that starts again gets a new one, with the words of its last.
+    static Demo.Storage inMemory() {
+        Map<Path, ListLog> logs = new TreeMap<>();
+        return home ->
+                logs.merge(
+                        home,
+                        new ListLog(),
+                        (last, _) -> new ListLog(last.texts().toArray(String[]::new)));
     }
 
     void startAll() throws IOException {

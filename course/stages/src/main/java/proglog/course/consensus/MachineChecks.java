@@ -90,7 +90,7 @@ public abstract class MachineChecks {
 
     private static void apply(Machines run, Node node, Draws draws) {
         if (!node.isBehind()) {
-            run.commit(draws.between(1, ListLog.FAR), Values.drawn(draws));
+            run.commit(draws.between(1, ListLog.FAR), Values.drawn(draws, run.records.size()));
         }
         node.apply();
     }

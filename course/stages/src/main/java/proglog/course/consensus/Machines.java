@@ -48,10 +48,10 @@ final class Machines extends Steps {
     }
 
     final List<Snapshot> snapshots = new ArrayList<>();
+    final List<String> records = new ArrayList<>(); // of all commands
     private final Function<Log, StateMachine<Long>> factory;
     private final Function<List<byte[]>, Bytes> encoder;
     private final List<Command> commands = new ArrayList<>();
-    private final List<String> records = new ArrayList<>(); // of all commands
 
     Machines(Function<Log, StateMachine<Long>> factory, Function<List<byte[]>, Bytes> encoder) {
         this.factory = factory;

@@ -4,9 +4,7 @@ import static proglog.course.ListLog.FAR;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
@@ -19,7 +17,6 @@ import proglog.consensus.EngineKind;
 import proglog.consensus.NotLeaderException;
 import proglog.consensus.StateMachine;
 import proglog.course.Checks;
-import proglog.course.ListLog;
 import proglog.course.Log;
 import proglog.course.Steps;
 import proglog.course.seeds.Draws;
@@ -82,7 +79,7 @@ public abstract class ReplicatedLogChecks extends Steps {
             List<Appends.Client> waiting = run.waiting;
             draws.steps(
                     20,
-                    Move.of(6, () -> run.append(Values.drawn(draws))),
+                    Move.of(6, () -> run.append(Values.drawn(draws, run.steps().size()))),
                     Move.of(3, () -> run.commit(draws.oneOf(waiting), draws.between(0, FAR)))
                             .when(() -> !waiting.isEmpty()),
                     Move.of(3, () -> run.fail(draws.oneOf(waiting), draws.oneOf(failures())))
@@ -90,7 +87,11 @@ public abstract class ReplicatedLogChecks extends Steps {
                     Move.of(1, () -> run.interrupt(draws.oneOf(waiting)))
                             .when(() -> !waiting.isEmpty()),
                     Move.of(1, () -> run.elect(draws.between(1, FAR), !draws.oneIn(3))),
-                    Move.of(1, () -> run.applyRecord(Values.drawn(draws).getFirst())),
+                    Move.of(
+                            1,
+                            () ->
+                                    run.applyRecord(
+                                            Values.drawn(draws, run.steps().size()).getFirst())),
                     Move.of(2, () -> run.read(draws.between(-1, 3), draws.between(0, 20))));
             run.closeTheLog();
         }
@@ -120,13 +121,9 @@ public abstract class ReplicatedLogChecks extends Steps {
 
     private void outlivesItsLeader(EngineKind engine, Path folder) throws IOException {
         appends(0).closeTheLog(); // starts no node for a class that is blank
-        Map<Path, Log> disks = new HashMap<>();
         var design =
                 new LocalCluster.Design(
-                        engine,
-                        home -> disks.computeIfAbsent(home, _ -> new ListLog()),
-                        this::machine,
-                        this::replicated);
+                        engine, LocalCluster.inMemory(), this::machine, this::replicated);
         try (var cluster = new LocalCluster(design, folder, this::step)) {
             cluster.startAll();
             int red = (int) cluster.append("red", "green");

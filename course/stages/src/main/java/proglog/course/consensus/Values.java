@@ -14,7 +14,8 @@ import proglog.course.seeds.Draws;
 final class Values {
 
     private static final int SHOWN = 8; // values of a list, and characters of a value
-    private static final List<String> WORDS = List.of("red", "green", "blue", "", " ", "\u00ff");
+    private static final List<String> PLAIN =
+            List.of("red", "gold", "pink", "grey", "teal", "plum");
     private static final List<Integer> COUNTS = List.of(128, 256, 1000, 1024);
     private static final List<Integer> LENGTHS = List.of(128, 256, 8192, 32_768, 65_536);
 
@@ -29,14 +30,18 @@ final class Values {
     }
 
     /// The values of one append: mostly a few words, now and then many, or any bytes.
-    static List<String> drawn(Draws draws) {
+    ///
+    /// @param before grows during a run, so that its plainest values differ
+    static List<String> drawn(Draws draws, int before) {
         if (draws.oneIn(12)) {
             return IntStream.range(0, near(COUNTS, draws)).mapToObj(i -> "v" + i).toList();
         }
         List<String> values = new ArrayList<>();
         for (int left = draws.between(1, 4); left > 0; left--) {
+            String plain = PLAIN.get((before + values.size()) % PLAIN.size());
+            List<String> words = List.of(plain, "green", "blue", "", " ", "\u00ff");
             boolean isLong = draws.oneIn(10);
-            values.add(isLong ? text(draws.bytes(near(LENGTHS, draws))) : draws.oneOf(WORDS));
+            values.add(isLong ? text(draws.bytes(near(LENGTHS, draws))) : draws.oneOf(words));
         }
         return values;
     }

@@ -242,11 +242,6 @@ final class Lives {
                 "The Roster still runs %s.".formatted(when),
                 advice);
         cluster.require(!files(node).areOpen(), "A file is still open %s.".formatted(when), advice);
-        if (node.hasRaft() && node.raft().thrownAtClose() != null) {
-            throw cluster.story(
-                    "Raft applied a last command while it closed, and found the log closed.",
-                    CLOSE,
-                    node.raft().thrownAtClose());
-        }
+        node.requireLogOutlivedRaft();
     }
 }

@@ -66,10 +66,14 @@ abstract class NodeChecks {
 
     /// A node on free ports, not started yet.
     final WatchedNode node(String name) {
+        return node(name, this::start);
+    }
+
+    final WatchedNode node(String name, RunningNode.Starter starter) {
         ClusterNode ports = free.next();
         var self = new ClusterNode(name, ports.raftAddress(), ports.rpcAddress());
         Path own = folder.resolve("run-" + runs, name);
-        nodes.add(new WatchedNode(cluster, this::start, credentials, self, own));
+        nodes.add(new WatchedNode(cluster, starter, credentials, self, own));
         return nodes.getLast();
     }
 

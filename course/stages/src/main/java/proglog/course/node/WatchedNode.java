@@ -243,6 +243,16 @@ final class WatchedNode {
         await(beginClose(), "close", advice);
     }
 
+    /// For a node that has stopped, or has failed to start.
+    void requireLogOutlivedRaft() {
+        if (raft != null && raft().thrownAtClose() != null) {
+            throw cluster.story(
+                    "Raft applied a last command while it closed, and found the log closed.",
+                    "Close Raft before the log. A try with resources closes its last one first.",
+                    raft().thrownAtClose());
+        }
+    }
+
     /// Waits for `work`, which must succeed.
     void await(Future<?> work, String name, String advice) {
         try {
