@@ -42,6 +42,7 @@ final class Appends {
     private final DirectCalls calls;
     private final boolean isLong;
     private final Map<ProducerSequence, Long> offsets = new HashMap<>();
+    private final Map<ProducerSequence, Integer> firstSteps = new HashMap<>();
     private final Map<Long, List<ProduceRequest>> stored = new HashMap<>();
     private final List<String> log = new ArrayList<>();
     private String snapshots = ""; // advice, once there has been one
@@ -68,6 +69,8 @@ final class Appends {
     void send(List<ProduceRequest> requests) {
         String leader = cluster.leader();
         cluster.step("`%s` gets %s".formatted(leader, text(requests.getFirst())));
+        int step = cluster.steps().size();
+        requests.forEach(request -> firstSteps.putIfAbsent(name(request), step));
         if (requests.size() > 1) {
             String last = text(requests.getLast());
             cluster.step("that stream has %s requests, up to %s".formatted(requests.size(), last));
@@ -89,7 +92,10 @@ final class Appends {
                 cluster.step("the response to %s has %s".formatted(text(requests.get(i)), offset));
                 String broken =
                         retries.get(i)
-                                ? "A retry should get the offset of its first attempt, %s."
+                                ? "A retry should get the offset of its first attempt, %s, from"
+                                        + " step "
+                                        + firstSteps.get(name(requests.get(i)))
+                                        + "."
                                 : "A new append should be stored at offset %s.";
                 String advice = (retries.get(i) ? RETRY : NEW) + snapshots;
                 throw cluster.story(broken.formatted(expected.get(i)), advice, null);

@@ -20,6 +20,9 @@ abstract class ClientChecks extends ServerChecks {
 
     private static final int TRIES = 60;
 
+    /// Whether a failed run is being shrunk. The result is then played again, and judged in full.
+    volatile boolean isShrinking;
+
     /// The reader's client.
     protected abstract Client client(ClientConfig config);
 
@@ -32,7 +35,7 @@ abstract class ClientChecks extends ServerChecks {
     }
 
     /// Like [Seeds#check], but plays all runs at once, since a client spends its time in pauses.
-    static void sideBySide(int count, Consumer<Draws> script) throws Exception {
+    final void sideBySide(int count, Consumer<Draws> script) throws Exception {
         for (int batch = 0; batch < Seeds.times(); batch++) {
             List<FutureTask<Draws>> runs = new ArrayList<>();
             for (int i = 1; i <= count; i++) {
@@ -50,7 +53,10 @@ abstract class ClientChecks extends ServerChecks {
                     }
                     if (!story.isStall()) {
                         Seeds seeds = Seeds.of(count).shrinkingAtMost(TRIES);
-                        script.accept(seeds.shortest(batch * count + i, script::accept));
+                        isShrinking = true;
+                        Draws shortest = seeds.shortest(batch * count + i, script::accept);
+                        isShrinking = false;
+                        script.accept(shortest);
                     }
                     throw story;
                 }

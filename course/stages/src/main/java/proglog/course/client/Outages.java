@@ -27,12 +27,8 @@ record Outages(StubServers servers, WatchedClient client, Draws draws) {
     private static final List<String> RETRIED =
             List.of("OK", "UNAVAILABLE", "ABORTED", "DEADLINE_EXCEEDED");
     private static final String FIND =
-            """
-            After a failure that may get better, forget the leader, pause, and ask another server.
-            Add each listed address that you lack, from every response and not only from the first,\
-             also from a response that names no leader.
-            A list may be out of date, and a server that has failed may come back, so forget none.\
-            """;
+            "After a failure that may get better, forget the leader, pause, and ask another"
+                    + " server.";
 
     /// What happens to a server.
     record Fault(String text, Consumer<Stub> action) {

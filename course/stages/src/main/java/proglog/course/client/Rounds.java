@@ -157,7 +157,7 @@ final class Rounds {
     private void respond(Asked call, Optional<Reply> reply) {
         var failures = List.of(Status.UNAVAILABLE, Status.DEADLINE_EXCEEDED, Status.INTERNAL);
         Status status = reply.isPresent() ? Status.OK : draws.oneOf(failures);
-        String what = reply.map(one -> "[" + one.text() + "]").orElse(status.getCode().name());
+        String what = reply.map(one -> one.inOrder().toString()).orElse(status.getCode().name());
         network.step("GetServers on `%s` ends with %s".formatted(call.server(), what));
         var response = reply.orElse(new Reply(List.of(), "")).of(network);
         network.act(() -> call.call().end(status, response));

@@ -7,8 +7,13 @@ import com.google.protobuf.MessageLite;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +75,9 @@ final class StubServers extends Network {
     private final List<Stub> stubs = names.stream().map(_ -> new Stub()).toList();
     private final List<Call> calls = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
+    // For each server, why the client may not know it, and the step that shows each reason.
+    private final Map<String, Map<String, Integer>> clues = new HashMap<>();
+    private boolean hasListed;
     private long offset = ListLog.FAR;
 
     StubServers(int size, boolean isOneHost) {
@@ -128,7 +136,8 @@ final class StubServers extends Network {
         calls.add(new Call(server, held, isProduce, blocks, !isOwn && !isProduce, status, offset));
         String call = "%s on `%s`: ".formatted(held.method.getBareMethodName(), server);
         Reply reply = status.isOk() && !isProduce ? stub(server).reply() : new Reply(List.of(), "");
-        step(call + (isProduce || !status.isOk() ? text(status) : "[" + reply.text() + "]"));
+        step(call + (isProduce || !status.isOk() ? text(status) : reply.inOrder()));
+        noteClues(calls.getLast(), reply);
         if (told.remove(server)) {
             told.addLast(server);
         }
@@ -147,6 +156,56 @@ final class StubServers extends Network {
             CompletableFuture.delayedExecutor(nanos, NANOSECONDS, Thread::startVirtualThread)
                     .execute(() -> held.end(status, response));
         }
+    }
+
+    // Only a GetServers shows that the client has a server among its addresses.
+    private void noteClues(Call call, Reply reply) {
+        if (!call.isProduce()) {
+            clues.remove(call.server());
+        }
+        if (!call.status().isOk()) {
+            note(
+                    call.server(),
+                    "A call to `%s` fails in step %s. It may come back, so forget none.");
+        } else if (!call.isProduce()) {
+            names.forEach(name -> noteListing(name, reply));
+            hasListed = true;
+        }
+    }
+
+    private void noteListing(String name, Reply reply) {
+        int place = reply.servers().indexOf(name);
+        int leader = reply.servers().indexOf(reply.leader());
+        if (place < 0 && told.contains(name)) {
+            note(name, "`%s` is not listed in step %s. A list may be out of date, so forget none.");
+        } else if (place >= 0 && !told.contains(name) && !clues.containsKey(name)) {
+            note(
+                    name,
+                    "`%s` is listed in step %s. Add each listed address that you lack"
+                            + (leader < 0 ? ", also from a response that names no leader" : "")
+                            + (leader >= 0 && place > leader ? ", also one behind the leader" : "")
+                            + (hasListed ? ", and not only from the first response." : "."));
+        }
+    }
+
+    private void note(String server, String clue) {
+        clues.computeIfAbsent(server, _ -> new LinkedHashMap<>()).putIfAbsent(clue, steps().size());
+    }
+
+    /// Advice about a server that none of these calls asks who leads, if possible one that is up.
+    synchronized Optional<String> whyNotAsked(List<Call> made) {
+        var asked = made.stream().filter(call -> !call.isProduce()).map(Call::server).toList();
+        return names.stream()
+                .filter(name -> clues.containsKey(name) && !asked.contains(name))
+                .min(Comparator.comparing(name -> !stub(name).calls.isOk()))
+                .map(this::advice);
+    }
+
+    private String advice(String server) {
+        var advice = new StringBuilder("The client does not ask `%s` who leads.".formatted(server));
+        clues.getOrDefault(server, Map.of())
+                .forEach((clue, step) -> advice.append('\n').append(clue.formatted(server, step)));
+        return advice.toString();
     }
 
     private Status status(String server, boolean isProduce) {

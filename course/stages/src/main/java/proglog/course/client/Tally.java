@@ -32,6 +32,11 @@ final class Tally {
         String text() {
             return Tally.text(servers, List.of(leader));
         }
+
+        /// For a step, since a mistake may depend on the order.
+        List<String> inOrder() {
+            return servers.stream().map(one -> one + (one.equals(leader) ? " leads" : "")).toList();
+        }
     }
 
     private final List<Reply> replies = new ArrayList<>();

@@ -1,6 +1,7 @@
 package proglog.course.client;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -31,6 +32,7 @@ final class WatchedClient {
     private static final int TICKS_OF_A_LONG_PAUSE = 22;
     private static final long SHORTEST_PAUSE_NANOS = 9_700_000;
     private static final int MOST_CALLS = 70; // enough for a client that asks servers at random
+    private static final int CALLS_OF_A_ROUND = 12; // enough for one that asks them in turn
     private static final String PAUSE =
             "Pause 10 to 100 ms after a failed call, and when no leader is known, however many"
                     + " attempts have failed.";
@@ -53,6 +55,7 @@ final class WatchedClient {
     private final Duration patience;
     private final boolean isHurried; // on a busy machine, any append may then fail
     private final Stage stage;
+    private final int mostCalls;
     private final long created = System.nanoTime();
     private boolean knowsLeader;
     private int spareCalls; // that other threads may still make for the last search
@@ -63,6 +66,7 @@ final class WatchedClient {
     WatchedClient(StubServers servers, Stage stage, Settings its, ClientChecks checks) {
         this.servers = servers;
         this.stage = stage;
+        mostCalls = checks.isShrinking ? CALLS_OF_A_ROUND : MOST_CALLS; // each costs a pause
         timeout = its.timeout();
         patience = its.patience();
         isHurried = patience.compareTo(AMPLE) < 0;
@@ -150,9 +154,12 @@ final class WatchedClient {
                                 || latePauses.size() <= servers.names.size() + 1,
                         "The client went on trying when its patience was used up.",
                         PATIENCE);
-                if (made > settled + MOST_CALLS) {
+                if (made > settled + mostCalls) {
                     judgeAttempts(servers.calls());
-                    throw servers.story("An append does not arrive at the leader.", advice, null);
+                    List<Call> last = servers.calls().subList(settled, made);
+                    boolean searches = follows() && !last.stream().allMatch(Call::isProduce);
+                    String cause = searches ? servers.whyNotAsked(last).orElse(advice) : advice;
+                    throw servers.story("An append does not arrive at the leader.", cause, null);
                 }
                 if (limit.hasPassed()) {
                     throw servers.stall("An append has not ended after 15 s.", advice);
@@ -282,7 +289,10 @@ final class WatchedClient {
 
     private void judgeFailure(Throwable failure, Duration took, String advice) {
         if (!isHurried) {
-            throw servers.story("An append failed that should succeed.", advice, failure);
+            // A client that has run out of servers fails with an exception of its own.
+            boolean isOwn = follows() && failure.equals(Status.fromThrowable(failure).getCause());
+            String cause = isOwn ? servers.whyNotAsked(List.of()).orElse(advice) : advice;
+            throw servers.story("An append failed that should succeed.", cause, failure);
         }
         servers.require(
                 failure instanceof IOException
