@@ -31,7 +31,8 @@ final class GreatestTimestamp {
         this.deadline = deadline;
     }
 
-    /// Returns empty if no record among the offsets `held` has a timestamp.
+    /// Searches the offsets `held`. As in Kafka, the timestamp -1 counts, although it stands for
+    /// none, and lower ones do not.
     static Optional<LogRecord> find(
             Records records, OffsetRange held, Map<OffsetRange, Long> bounds, Deadline deadline) {
         GreatestTimestamp search = new GreatestTimestamp(deadline);
@@ -55,7 +56,7 @@ final class GreatestTimestamp {
 
     private boolean isBetter(long timestamp, long offset) {
         return timestamp > greatest
-                || (timestamp == greatest && best.filter(one -> offset < one.offset()).isPresent());
+                || (timestamp == greatest && best.filter(one -> offset >= one.offset()).isEmpty());
     }
 
     // Returns the record's timestamp.

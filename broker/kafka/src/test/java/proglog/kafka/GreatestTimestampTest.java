@@ -69,12 +69,13 @@ final class GreatestTimestampTest {
     }
 
     @Test
-    void ignoresRecordsWithoutATimestampAndStopsAtItsDeadline() {
-        append(-1);
+    void findsTheFirstRecordWithoutATimestampAndStopsAtItsDeadline() {
+        LongStream.of(-2, -1, -1).forEach(this::append);
         Map<OffsetRange, Long> bounds = Map.of(log.offsets(), 5L);
 
         assertThat(GreatestTimestamp.find(this::find, log.offsets(), bounds, Deadline.never()))
-                .isEmpty();
+                .map(LogRecord::offset)
+                .contains(1L);
         assertThatThrownBy(() ->
                         GreatestTimestamp.find(
                                 this::find, log.offsets(), bounds, Deadline.after(Duration.ZERO)))
