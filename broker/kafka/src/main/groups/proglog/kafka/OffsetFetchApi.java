@@ -116,6 +116,7 @@ record OffsetFetchApi(Topics topics, TopicIds ids, Coordinator coordinator) {
         return results;
     }
 
+    // As in Kafka, the topics that are rejected come last.
     private List<OffsetFetchResponseTopics> named(
             OffsetFetchRequestGroup group, short version, Offsets offsets, Caller caller) {
         Map<Key, Set<Integer>> wanted = new LinkedHashMap<>();
@@ -126,6 +127,7 @@ record OffsetFetchApi(Topics topics, TopicIds ids, Coordinator coordinator) {
         }
         boolean isById = OffsetFetchRequest.useTopicIds(version);
         List<OffsetFetchResponseTopics> results = new ArrayList<>();
+        List<OffsetFetchResponseTopics> rejected = new ArrayList<>();
         wanted.forEach((topic, indexes) -> {
             List<LogState> partitions =
                     isById ? ids.partitions(topic.id()) : topics.partitions(topic.name());
@@ -141,8 +143,9 @@ record OffsetFetchApi(Topics topics, TopicIds ids, Coordinator coordinator) {
                                             ? offset(partitions, index, offsets)
                                             : result(index, CommitsApi.NONE, error))
                             .toList();
-            results.add(result(topic, found));
+            (error == Errors.NONE ? results : rejected).add(result(topic, found));
         });
+        results.addAll(rejected);
         return results;
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,7 +131,9 @@ final class TopicRequestsTest {
                         .collect(
                                 Collectors.toMap(
                                         OffsetFetchResponseTopics::topicId,
-                                        TopicRequestsTest::firstOffset));
+                                        TopicRequestsTest::firstOffset,
+                                        (first, second) -> first + " and " + second,
+                                        LinkedHashMap::new));
     }
 
     private static String firstOffset(OffsetFetchResponseTopics topic) {
@@ -191,7 +194,10 @@ final class TopicRequestsTest {
 
         assertThat(commit("shipping", former, 0, 8, ANYONE)).isEqualTo(Errors.UNKNOWN_TOPIC_ID);
         assertThat(fetch("shipping", List.of(former, id("again")), ANYONE))
-                .isEqualTo(Map.of(former, "UNKNOWN_TOPIC_ID -1", id("again"), "NONE -1"));
+                .as("the rejected topic comes last, as in Kafka")
+                .containsExactly(
+                        Map.entry(id("again"), "NONE -1"),
+                        Map.entry(former, "UNKNOWN_TOPIC_ID -1"));
         assertThat(describe(former, ANYONE)).isEqualTo(failed(former, Errors.UNKNOWN_TOPIC_ID));
         delete("again");
     }
