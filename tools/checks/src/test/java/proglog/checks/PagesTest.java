@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,6 +79,26 @@ final class PagesTest {
                     assertThat(rules).contains("/docs/reference/alerts.md#" + row + "\n");
                     assertThat(page).contains("<a id=\"%s\"></a>`%s`".formatted(row, alert));
                 });
+    }
+
+    @Test
+    void theManualNamesTheCriticalAlerts() throws IOException {
+        String rules = read("ch06-observability/prometheus/proglog.rules.yml");
+        String page = read("docs/reference/alerts.md");
+        String passage =
+                page.substring(
+                        page.indexOf("`severity: critical`"), page.indexOf("`severity: warning`"));
+        List<String> critical =
+                Pattern.compile("(?s)- alert: (\\w+).*?severity: (\\w+)")
+                        .matcher(rules)
+                        .results()
+                        .filter(found -> found.group(2).equals("critical"))
+                        .map(found -> found.group(1))
+                        .toList();
+
+        assertThat(Pattern.compile("Proglog\\w+").matcher(passage).results())
+                .extracting(MatchResult::group)
+                .containsExactlyInAnyOrderElementsOf(critical);
     }
 
     @Test
