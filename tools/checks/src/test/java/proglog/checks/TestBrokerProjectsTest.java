@@ -98,8 +98,9 @@ final class TestBrokerProjectsTest {
 
     @Test
     void theKitsJarHasNoClassOfAnotherPackage() throws IOException {
-        String name = "dev/proglog/%1$s/%2$s/%1$s-%2$s.jar";
-        Path file = projects.repository().resolve(name.formatted("proglog-kafka-test", VERSION));
+        String name =
+                "dev/proglog/%1$s/%2$s/%1$s-%2$s.jar".formatted("proglog-kafka-test", VERSION);
+        Path file = projects.repository().resolve(name);
         String own = TestBroker.class.getPackageName().replace('.', '/');
 
         try (ZipFile jar = new ZipFile(file.toFile())) {
