@@ -34,6 +34,15 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
                 .isPresent();
     }
 
+    /// Whether the first failure is a method that the starter leaves blank for `stage`.
+    boolean isStoppedByTheBlankOf(Stage stage) {
+        return failed().stream()
+                .limit(1)
+                .filter(this::isBlank)
+                .flatMap(result -> result.failure().stream())
+                .anyMatch(failure -> failure.message().equals(stage.name()));
+    }
+
     private static boolean isStory(Result result) {
         return result.failure().filter(Result.Failure::isStory).isPresent();
     }

@@ -136,7 +136,14 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
         Road road = route.road();
         boolean isALook = !road.isReached(blamed);
         road.noteCheck(blamed, Route.State.OPEN);
-        new StageProgress(project, out).sayWhatIsNeeded(route, blamed);
+        // The reader's code may call a skipped stage that the map does not demand.
+        List<Stage> called =
+                route.map().stages().stream()
+                        .takeWhile(other -> !other.equals(blamed))
+                        .filter(other ->
+                                route.isOpen(other) && findings.isStoppedByTheBlankOf(other))
+                        .toList();
+        new StageProgress(project, out).sayWhatIsNeeded(route, blamed, called);
         road.next()
                 .filter(_ -> isALook)
                 .ifPresent(next ->
@@ -151,7 +158,7 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
         try {
             classes = project.compiled(library, stages, out);
         } catch (NotCompiledException failure) {
-            new StageProgress(project, out).sayWhatIsNeeded(route, stages.getFirst());
+            new StageProgress(project, out).sayWhatIsNeeded(route, stages.getFirst(), List.of());
             throw failure;
         }
         TestProcess tests =

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Where the reader is on the chosen road, and the one next step.
 record StageProgress(Project project, PrintStream out) {
@@ -244,12 +245,18 @@ record StageProgress(Project project, PrintStream out) {
         out.printf("  read   %s%n", page(stage));
         out.printf("  write  in %s%n", String.join(", ", places));
         out.printf("  check  ./learn check %s%n", stage.shortName());
-        sayWhatIsNeeded(route, stage);
+        sayWhatIsNeeded(route, stage, List.of());
     }
 
     /// Names the stages that `stage` needs and that are not green, and offers their answers.
-    void sayWhatIsNeeded(Route route, Stage stage) {
-        List<Stage> last = Stage.latest(route.openNeeds(stage));
+    ///
+    /// @param called the stages whose blanks the reader's code has run into
+    void sayWhatIsNeeded(Route route, Stage stage, List<Stage> called) {
+        List<Stage> last =
+                Stage.latest(
+                        Stream.concat(called.stream(), route.openNeeds(stage).stream())
+                                .distinct()
+                                .toList());
         if (!last.isEmpty()) {
             out.printf(
                     "%s needs %s: write %s first, or take the model answer%n"

@@ -36,6 +36,13 @@ record StartChapterCommand(Workbook workbook, PrintStream out) {
                 exercises.getFirst().section().page(),
                 exercises.getFirst().called(),
                 exercises.getFirst().task());
+        chapter.stages().stream()
+                .findFirst()
+                .ifPresent(first ->
+                        out.printf(
+                                "these are tasks in the production code; the lesson begins with"
+                                        + " ./learn start %s%n",
+                                first.shortName()));
         return 0;
     }
 

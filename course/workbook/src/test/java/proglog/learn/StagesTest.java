@@ -56,6 +56,27 @@ final class StagesTest {
     }
 
     @Test
+    void offersTheAnswerOfASkippedStageThatTheReadersCodeCalls() throws IOException {
+        toy.write("course/stages/map.txt", "3a sum 1\n3b extra-sum 1\n3c image 1\n3d pods 1\n");
+        String blank = "throw new UnsupportedOperationException(\"stage sum\");";
+        toy.write(PROJECT + SUM, ToyStages.type("Sum", 0).replace("return 0;", blank));
+        String extra = PROJECT + SUM.replace("Sum", "Extra");
+        assertThat(toy.learn("check", "3b")).startsWith("1\n").doesNotContain("needs");
+
+        toy.write(extra, ToyStages.type("Extra", 0).replace("0;", "Sum.value();"));
+        assertThat(toy.learn("check", "3b"))
+                .contains(
+                        "not written yet: Sum.java:1",
+                        "stage extra-sum needs sum",
+                        "./learn solution sum --take");
+    }
+
+    @Test
+    void tellsAReaderWhoStartsAChaptersTasksHowItsLessonBegins() {
+        assertThat(toy.learn("start", "3")).contains("the lesson begins with ./learn start sum\n");
+    }
+
+    @Test
     void neverCountsACheckThatCouldNotRunAsGreen() {
         assertThat(toy.learn("solution", "3", "--take")).contains("not checked yet: Stage image");
 
