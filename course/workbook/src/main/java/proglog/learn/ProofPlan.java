@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /// Compiled trials of one chapter's stages, which are ready to run. Immutable.
@@ -15,6 +16,10 @@ record ProofPlan(
 
     private static final Duration PATIENCE = Duration.ofMinutes(30);
     private static final Duration LONGEST_STALL = Duration.ofSeconds(30);
+    // A thread runs one JVM at a time, and its number gives that JVM a range of ports of its own.
+    private static final AtomicInteger threads = new AtomicInteger();
+    private static final ThreadLocal<String> jvmNumber =
+            ThreadLocal.withInitial(() -> "-Dtests.jvm=" + threads.getAndIncrement());
 
     /// Runs the trials, and returns all problems.
     List<String> run() {
@@ -50,7 +55,7 @@ record ProofPlan(
                                 below,
                                 notes,
                                 patience)
-                        .run(some.stream().map(Expectation::trial).toList());
+                        .run(some.stream().map(one -> one.trial().with(jvmNumber.get())).toList());
         List<String> problems = new ArrayList<>();
         outcome.hung().ifPresent(test -> problems.add("%s did not end".formatted(test)));
         some.forEach(one -> one.problem(outcome).ifPresent(problems::add));
