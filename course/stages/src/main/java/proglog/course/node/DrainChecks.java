@@ -72,7 +72,8 @@ abstract class DrainChecks extends NodeChecks {
                 cluster.count("does not lead") == 0,
                 "A follower has tried to hand over.",
                 "One transfer that succeeds is enough, and a later term ends the search, too. Look"
-                        + " at raft.leadership().isSelf() before each attempt.");
+                        + " at raft.leadership().isSelf() before each attempt, and wait for each"
+                        + " future: an attempt that you give up may still succeed.");
         cluster.require(
                 Set.copyOf(raft.asked).size() == raft.asked.size()
                         && !raft.asked.contains(node.name()),
