@@ -36,6 +36,12 @@ public final class ResultsTable {
         return text.substring(0, begin + mark.length()) + "\n" + table + "\n" + text.substring(end);
     }
 
+    /// Markdown that shows only `title` until a reader opens it.
+    public static String folded(String title, String markdown) {
+        return "\n<details><summary>%s</summary>\n\n%s\n\n</details>\n"
+                .formatted(title, markdown.strip());
+    }
+
     static String markdown(BenchReport report) {
         return """
         %s

@@ -179,7 +179,7 @@ public final class CompareBench implements Callable<Integer> {
                 Files.writeString(options.json().get(), report.toJson() + System.lineSeparator());
             }
             if (options.results().isPresent()) {
-                write(report, CompareTable.markdown(report), options.results().get());
+                write(report, CompareTable.page(report), options.results().get());
             }
             if (summary.isPresent()) {
                 write(report, SummaryTable.markdown(report), summary.get());

@@ -9,12 +9,19 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import proglog.bench.Numbers;
+import proglog.bench.ResultsTable;
 import proglog.bench.compare.others.OtherSystems;
 
 /// A report of a comparison as Markdown.
 final class CompareTable {
 
     private CompareTable() {}
+
+    /// For the manual: the headline figures, with the whole report folded below them.
+    static String page(CompareReport report) {
+        return SummaryTable.markdown(report)
+                + ResultsTable.folded("All figures, and each system's settings", markdown(report));
+    }
 
     static String markdown(CompareReport report) {
         return """

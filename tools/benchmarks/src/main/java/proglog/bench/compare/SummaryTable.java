@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import proglog.bench.Numbers;
 import proglog.bench.compare.others.OtherSystems;
 
-/// The headline figures of a comparison as Markdown, for the README.
+/// The headline figures of a comparison as Markdown, for the README and the manual.
 final class SummaryTable {
 
     private static final List<Column> OTHERS =
@@ -21,7 +21,8 @@ final class SummaryTable {
                     new Row("defaults-12-write", "writes/s, default settings, 12 partitions"),
                     new Row("lz4-12-write", "writes/s, lz4 and large batches, 12 partitions"),
                     new Row("defaults-12-read", "reads/s, default settings, 12 partitions"),
-                    new Row("steady-p50", "end-to-end latency at 500 records/s, p50, ms"));
+                    new Row("steady-p50", "end-to-end latency at 500 records/s, p50, ms"),
+                    new Row("transactions-concurrent", "small transactions/s of 32 producers"));
 
     private record Column(String system, String title) {}
 

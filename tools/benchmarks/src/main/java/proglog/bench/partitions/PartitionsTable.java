@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoublePredicate;
+import java.util.function.Predicate;
 import proglog.bench.Numbers;
+import proglog.bench.ResultsTable;
 
 /// Formats a report as Markdown, and holds Proglog's figures against the aims. Immutable.
 record PartitionsTable(PartitionsReport report) {
@@ -14,21 +17,34 @@ record PartitionsTable(PartitionsReport report) {
     private static final double A_FIFTH_MORE = 1.2;
     private static final double A_FIFTH_LESS = 0.8;
     private static final double DISK_KIB = 100;
+    private static final Set<Metric> HEADLINES =
+            Set.of(
+                    Metric.WRITES_MANY,
+                    Metric.CREATE_ALL,
+                    Metric.FAILOVER,
+                    Metric.CRASH,
+                    Metric.MEMORY);
 
     /// The whole report, with the aims and the notes on how the run went.
     String toMarkdown() {
-        return markdown(true);
+        return origin() + table(_ -> true, true) + remarks(true);
     }
 
-    /// Only the figures and the failures, for the manual.
+    /// For the manual: the figures that users choose by, the failures, and the rest folded.
     String figures() {
-        return markdown(false);
+        return table(HEADLINES::contains, false)
+                + remarks(false)
+                + ResultsTable.folded(
+                        "The other figures",
+                        origin() + table(metric -> !HEADLINES.contains(metric), false));
     }
 
-    private String markdown(boolean isWhole) {
+    private String origin() {
+        return report.machine().origin(report.commit(), report.scale()) + "\n\n";
+    }
+
+    private String table(Predicate<Metric> isShown, boolean hasAims) {
         List<String> lines = new ArrayList<>();
-        lines.add(report.machine().origin(report.commit(), report.scale()));
-        lines.add("");
         lines.add(
                 String.format(
                         Locale.ROOT,
@@ -36,22 +52,26 @@ record PartitionsTable(PartitionsReport report) {
                         report.partitions(),
                         report.busy(),
                         report.kafka().map(SystemResult::name).orElse("Kafka"),
-                        isWhole ? " aim |" : ""));
-        lines.add("|---|---:|---:|---:|" + (isWhole ? "---|" : ""));
+                        hasAims ? " aim |" : ""));
+        lines.add("|---|---:|---:|---:|" + (hasAims ? "---|" : ""));
         for (Metric metric : Metric.values()) {
-            if (metric != Metric.KCAT || ours(metric).isPresent()) {
-                lines.add(row(metric) + (isWhole ? " " + aim(metric) + " |" : ""));
+            if (isShown.test(metric) && (metric != Metric.KCAT || ours(metric).isPresent())) {
+                lines.add(row(metric) + (hasAims ? " " + aim(metric) + " |" : ""));
             }
         }
-        lines.add("");
+        return String.join("\n", lines) + "\n";
+    }
+
+    private String remarks(boolean hasNotes) {
+        List<String> lines = new ArrayList<>();
         for (SystemResult system : report.systems().toList()) {
             system.notes().stream()
-                    .filter(_ -> isWhole)
+                    .filter(_ -> hasNotes)
                     .forEach(note -> lines.add("- %s: %s.".formatted(system.name(), note)));
             system.failures()
                     .forEach(why -> lines.add("- %s FAILED: %s".formatted(system.name(), why)));
         }
-        return String.join("\n", lines).strip() + "\n";
+        return lines.isEmpty() ? "" : "\n" + String.join("\n", lines) + "\n";
     }
 
     private String row(Metric metric) {

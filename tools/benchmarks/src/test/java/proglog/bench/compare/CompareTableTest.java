@@ -154,7 +154,7 @@ class CompareTableTest {
                 CompareReport.parse(Files.readString(Path.of("results-compare.json")));
 
         assertThat(Files.readString(Path.of("../../docs/explanations/performance.md")))
-                .contains(CompareTable.markdown(published));
+                .contains(CompareTable.page(published));
         assertThat(Files.readString(Path.of("../../README.md")))
                 .contains(SummaryTable.markdown(published));
     }

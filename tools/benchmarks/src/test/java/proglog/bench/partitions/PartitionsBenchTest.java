@@ -76,7 +76,13 @@ final class PartitionsBenchTest {
         assertThat(Files.readString(page))
                 .contains("Commit `abc`", "| kcat reading the widest topic, s | 2 | – | – |\n")
                 .doesNotContain("MISSED", "| aim |")
-                .containsOnlyOnce("| open files of a node |");
+                .containsOnlyOnce("| open files of a node |")
+                .containsOnlyOnce("| writes/s beside the idle partitions |")
+                .containsSubsequence(
+                        "| writes/s beside the idle partitions |",
+                        "<details><summary>The other figures",
+                        "| open files of a node |",
+                        "</details>");
     }
 
     @Test
