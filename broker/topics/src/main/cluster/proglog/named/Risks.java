@@ -128,9 +128,13 @@ record Risks(ReplicaSet replicas, Collection<String> nodes, Map<String, String> 
         if (replicas.needsRecovery()) {
             return "proglog log describe gives the cause; if that lasts, see proglog log recover";
         }
-        return absent.stream().anyMatch(this::isBroken)
-                ? "proglog log describe gives the cause"
-                : "stop no node until the replicas are in sync";
+        String remedy =
+                absent.stream().anyMatch(this::isBroken)
+                        ? "proglog log describe gives the cause"
+                        : "stop no node until the replicas are in sync";
+        return replicas.hasLeader()
+                ? remedy
+                : remedy + "; if the partition stays without a leader, see proglog log recover";
     }
 
     private boolean isAway(String node) {

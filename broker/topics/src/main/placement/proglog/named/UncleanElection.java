@@ -51,10 +51,23 @@ record UncleanElection(ReplicaSet replicas) {
                     "its replica on %s is being opened; try again in a few seconds"
                             .formatted(replicas.opening().getFirst()));
         } else if (!replicas.needsRecovery()) {
-            throw rejection(
-                    "a majority of its replicas is up, and elects a leader; if that takes more than"
-                            + " a minute, stop the nodes of all replicas but one, and try again");
+            throw rejection("a majority of its replicas is up, and elects a leader" + wayOut());
         }
+    }
+
+    // Raft may have removed a replica that the catalogue has taken back, so a majority of the
+    // catalogue's voters may never elect a leader. Only one node stops at a time, because the
+    // recovery itself needs a majority of the nodes.
+    private String wayOut() {
+        List<String> open =
+                all().stream()
+                        .filter(one -> Assignments.votes(one) && isOpen(one))
+                        .map(CopyState::getNode)
+                        .toList();
+        return open.size() < 2
+                ? ""
+                : "; if that takes more than a minute, stop %s, whose replica is the shortest, try again, and then start that node"
+                        .formatted(replicas.longestFirst(open).getLast());
     }
 
     // The replica with the most records. An open voter goes first among equals.

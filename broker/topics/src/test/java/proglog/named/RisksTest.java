@@ -95,6 +95,17 @@ final class RisksTest {
     }
 
     @Test
+    void pointsToARecoveryWhileAMajorityHasNoLeader() {
+        voters("a", "b", "c");
+        says("c", CopyReport.newBuilder());
+        partition.getCopiesBuilder(2).setPhase(Phase.PHASE_FENCED);
+        assertThat(risks().get(Reason.OUT_OF_SYNC)).endsWith("see proglog log recover");
+
+        says("a", CopyReport.newBuilder().setIsOpen(true).setNext(9).setLeads(true));
+        assertThat(risks().get(Reason.OUT_OF_SYNC)).doesNotContain("log recover");
+    }
+
+    @Test
     void aMoveIsNoRiskUntilOneOfItsFourVotersDies() {
         voters("a1", "b1");
         replica("c1").setIsLeaving(true);

@@ -85,7 +85,8 @@ final class UncleanElectionTest {
     @ParameterizedTest
     @CsvSource({
         "VOTER:leads VOTER:down VOTER:down,      still has a leader",
-        "VOTER:5 VOTER:5 VOTER:down,             stop the nodes of all replicas but one",
+        "VOTER:5 VOTER:3 VOTER:down,             stop b",
+        "FENCED:closed FOUNDER:0 FOUNDER:5,      stop b",
         "VOTER:5 VOTER:closed VOTER:down,        on b is being opened",
         "VOTER:down VOTER:down VOTER:down,       delete the topic",
         "SEED:down,                              delete the topic",

@@ -5,6 +5,7 @@ import static proglog.named.Timeline.SECOND;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ final class Operator {
 
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
+    private final Map<Long, Long> electingSince = new HashMap<>(); // by the partition's id
     private boolean isAppending = true;
 
     Operator(SimulatedCluster cluster) {
@@ -159,7 +161,30 @@ final class Operator {
         List<String> members = reports.members().stream().map(ClusterNode::name).toList();
         Risks risks = new Risks(new ReplicaSet(partition, reports::of), members, Map.of());
         if (risks.all().values().stream().anyMatch(risk -> risk.contains("log recover"))) {
-            ask(partition, recovery(partition), why -> moveFilesAway(partition, why));
+            ask(
+                    partition,
+                    recovery(partition),
+                    why -> {
+                        moveFilesAway(partition, why);
+                        stopANode(partition, why);
+                    });
+        } else {
+            electingSince.remove(partition.getId());
+        }
+    }
+
+    private void stopANode(LogState partition, String advice) {
+        for (SimulatedNode node : cluster.nodes) {
+            if (advice.contains("more than a minute, stop %s,".formatted(node.name))) {
+                long now = cluster.time.now();
+                if (now - electingSince.computeIfAbsent(partition.getId(), _ -> now)
+                        > 60 * SECOND) {
+                    electingSince.remove(partition.getId());
+                    cluster.story.tell(Story.CLUSTER, () -> "the operator stops " + node.name);
+                    cluster.time.after(0, node::kill);
+                    cluster.time.after(10 * SECOND, node::start);
+                }
+            }
         }
     }
 
