@@ -33,12 +33,15 @@ final class SlowCall<T> extends CompletableFuture<T> {
         return new CompletableFuture<Void>().completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
     }
 
-    private long realTimeout(long timeout, TimeUnit unit) {
-        if (unit.toNanos(timeout) < time.toNanos()) {
-            return 0;
+    private boolean outlasts(long timeout, TimeUnit unit) {
+        return unit.toNanos(timeout) < time.toNanos();
+    }
+
+    // A wait for a future that has timed out already is no wait for the call.
+    private void beginWait() {
+        if (!isDone()) {
+            due.complete(null);
         }
-        due.complete(null);
-        return timeout;
     }
 
     @Override
@@ -48,29 +51,42 @@ final class SlowCall<T> extends CompletableFuture<T> {
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-        due.complete(null);
+        beginWait();
         return super.get();
     }
 
     @Override
     public T join() {
-        due.complete(null);
+        beginWait();
         return super.join();
     }
 
     @Override
     public T get(long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return super.get(realTimeout(timeout, unit), unit);
+        if (outlasts(timeout, unit)) {
+            return super.get(0, unit);
+        }
+        beginWait();
+        return super.get(timeout, unit);
     }
 
     @Override
     public CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
-        return super.orTimeout(realTimeout(timeout, unit), unit);
+        if (outlasts(timeout, unit)) {
+            completeExceptionally(
+                    new TimeoutException()); // a timer could come after the call's end
+        }
+        beginWait();
+        return super.orTimeout(timeout, unit);
     }
 
     @Override
     public CompletableFuture<T> completeOnTimeout(T value, long timeout, TimeUnit unit) {
-        return super.completeOnTimeout(value, realTimeout(timeout, unit), unit);
+        if (outlasts(timeout, unit)) {
+            complete(value);
+        }
+        beginWait();
+        return super.completeOnTimeout(value, timeout, unit);
     }
 }
