@@ -158,9 +158,11 @@ public final class StageProof {
         planMistakes(stage, mistakes); // last, because a mistake may leave busy threads behind
     }
 
-    /// Plans that a starter whose methods block is red within half a minute, with their line.
+    /// Plans that a starter whose methods block is red within half a minute, with their line. A
+    /// test that the reader writes is left out, because it waits minutes for its containers.
     void planStall(Stage stage) {
-        Predicate<String> isOwn = answers.isWrittenIn(stage);
+        Predicate<String> isOwn =
+                answers.isWrittenIn(stage).and(name -> !name.startsWith("src/test/"));
         ProjectFiles stalling =
                 blank.named(isOwn).edited(text -> UNWRITTEN.matcher(text).replaceAll(BLOCKS));
         if (stage.task().isEmpty() && !stalling.unlike(blank).texts().isEmpty()) {
