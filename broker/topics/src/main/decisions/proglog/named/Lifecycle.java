@@ -34,6 +34,7 @@ final class Lifecycle {
     private Optional<ReplicaStatus> published = Optional.empty();
     private Urgency ownUrgency = Urgency.NONE; // until the replica is quiescent
     private String problem = ""; // of the last failure, also while the step is retried
+    private int problemGeneration; // a recovery begins without the problem that it is to end
     // These outlast a state.
     private boolean mustRepublish; // an action has failed, perhaps the one with `published`
     private boolean isInProgress; // a step has succeeded since the last failure
@@ -163,6 +164,7 @@ final class Lifecycle {
             node.act(new NodeAction.Warn(id, reason));
         }
         problem = reason;
+        problemGeneration = view.partition(id).map(LogState::getGeneration).orElse(0);
         isInProgress = false;
         long retryNanos = view.after(BACKOFF);
         life = new Failed(retryNanos);
@@ -346,7 +348,8 @@ final class Lifecycle {
     private ReplicaStatus whileClosed(LogState partition) {
         boolean isLost =
                 life instanceof Waiting && assignment().filter(Assignments::votes).isPresent();
-        String why = isLost ? ReplicaSet.LOST_FILES : problem;
+        String current = partition.getGeneration() == problemGeneration ? problem : "";
+        String why = isLost ? ReplicaSet.LOST_FILES : current;
         CopyReport.Builder report = CopyReport.newBuilder().setUrgency(ownUrgency.reported());
         report.setProblem(view.shared.problem(id).orElse(why));
         return new ReplicaStatus(

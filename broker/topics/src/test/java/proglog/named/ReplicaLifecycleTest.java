@@ -303,4 +303,22 @@ final class ReplicaLifecycleTest {
 
         assertThat(problem()).contains("copy another replica's files into logs/0000000000000001");
     }
+
+    // With that problem, a repeated `log recover` would begin yet another generation.
+    @Test
+    void aRecoveryDoesNotReportTheProblemThatItEnds() {
+        node.change(partition, now -> Catalogue.seeded(now, "a"));
+        runUntil(() -> !problem().isEmpty());
+        node.link.post(new NodeEvent.FilesPaused(true));
+
+        node.change(
+                partition,
+                now ->
+                        Assignments.with(
+                                Catalogue.seeded(now, "a"), "a", seed -> seed.setMayBeEmpty(true)));
+        String group = Assignments.group(node.current(partition));
+        runUntil(() -> node.link.status(ID).filter(one -> one.group().equals(group)).isPresent());
+
+        assertThat(problem()).isEmpty();
+    }
 }
