@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,6 +26,8 @@ record ChangedSteps(Path root, PathTable table) {
 
     /// Every step writes to this page, so a change of it counts for no step.
     static final String RESULTS = "docs/development/checks.md";
+
+    private static final int GIT_MINUTES = 2;
 
     private static final Pattern RESULT =
             Pattern.compile(
@@ -116,9 +119,15 @@ record ChangedSteps(Path root, PathTable table) {
                         .directory(root.toFile())
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
+        var _ =
+                git.onExit()
+                        .orTimeout(GIT_MINUTES, TimeUnit.MINUTES)
+                        .exceptionally(_ -> git.destroyForcibly());
         String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (git.waitFor() != 0) {
-            throw new IllegalArgumentException(String.join(" ", command) + " has failed");
+            throw new IllegalArgumentException(
+                    "%s has failed, or has not ended within %s minutes"
+                            .formatted(String.join(" ", command), GIT_MINUTES));
         }
         return output.isEmpty() ? List.of() : List.of(output.split("\0"));
     }
