@@ -26,7 +26,6 @@ final class SuiteListener implements TestExecutionListener {
     private final long begin = System.nanoTime();
     private final long processor = processorMillis();
     private final Map<TestIdentifier, Long> begun = new ConcurrentHashMap<>();
-    private int passed;
 
     /// @param suite gets the results
     /// @param printed gets what the tests print
@@ -51,7 +50,11 @@ final class SuiteListener implements TestExecutionListener {
     @Override
     public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
         switch (result.getStatus()) {
-            case SUCCESSFUL -> passed += test.isTest() ? 1 : 0;
+            case SUCCESSFUL -> {
+                if (test.isTest()) {
+                    write("passed");
+                }
+            }
             case ABORTED ->
                     write(
                             "skipped",
@@ -73,7 +76,6 @@ final class SuiteListener implements TestExecutionListener {
     synchronized void end() {
         write(
                 "done",
-                String.valueOf(passed),
                 String.valueOf((System.nanoTime() - begin) / 1_000_000),
                 String.valueOf(processorMillis() - processor));
     }

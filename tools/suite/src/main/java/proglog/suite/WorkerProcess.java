@@ -12,20 +12,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import proglog.learn.ClassPath;
 
 /// A JVM with the class path of one [Host], which runs one class of tests after the other. For one
 /// thread only.
 final class WorkerProcess implements AutoCloseable {
 
-    // For a whole class. The commands of all READMEs are one, and take half of it on a slow
-    // machine.
-    private static final Duration PATIENCE = Duration.ofMinutes(50);
+    // From the end of one test to the end of the next, whatever a test's own timeout is. JUnit only
+    // interrupts a test, and does not time what runs between two tests.
+    private static final int PATIENCE_MINUTES = 50;
 
     private final Process process;
     private final BufferedReader results;
     private final PrintWriter jobs;
+    private volatile boolean isStuck;
 
     private WorkerProcess(Process process) {
         this.process = process;
@@ -66,12 +69,22 @@ final class WorkerProcess implements AutoCloseable {
         return test.module().folder().resolve("target/test-output", test.name() + ".txt");
     }
 
-    /// Runs a class; one that ends its JVM, or does not end, has failed.
+    /// Runs a class; one that ends its JVM, or is stuck, has failed.
     ClassResult run(TestClass test) throws IOException {
+        return run(
+                test,
+                () ->
+                        new CompletableFuture<Boolean>()
+                                .completeOnTimeout(true, PATIENCE_MINUTES, TimeUnit.MINUTES));
+    }
+
+    /// @param timers starts a timer; the class is stuck if that completes before the next test ends
+    ClassResult run(TestClass test, Supplier<CompletableFuture<?>> timers) throws IOException {
         long begin = System.nanoTime();
+        int passed = 0;
         List<ClassResult.Failure> failures = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
-        Thread watchdog = Thread.ofVirtual().name("watchdog").start(this::endIfStuck);
+        CompletableFuture<?> timer = watch(timers.get());
         try {
             Files.createDirectories(printed(test).getParent());
             jobs.println(test.name() + "\t" + printed(test) + "\t" + test.module().classPath());
@@ -87,27 +100,35 @@ final class WorkerProcess implements AutoCloseable {
                         Arrays.asList(
                                 line.substring(mark + 1).replace('\u0002', '\n').split("\t", -1));
                 switch (cells.getFirst()) {
+                    case "passed" -> passed++;
                     case "failed" ->
                             failures.add(new ClassResult.Failure(cells.get(1), cells.get(2)));
                     case "skipped" -> skipped.add(cells.get(2));
                     default -> {
                         return new ClassResult(
                                 test,
-                                Integer.parseInt(cells.get(1)),
+                                passed,
                                 List.copyOf(failures),
                                 List.copyOf(skipped),
-                                Duration.ofMillis(Long.parseLong(cells.get(2))),
-                                Duration.ofMillis(Long.parseLong(cells.get(3))));
+                                Duration.ofMillis(Long.parseLong(cells.get(1))),
+                                Duration.ofMillis(Long.parseLong(cells.get(2))));
                     }
                 }
+                timer.cancel(false);
+                timer = watch(timers.get());
             }
         } finally {
-            watchdog.interrupt();
+            timer.cancel(false);
         }
-        failures.add(new ClassResult.Failure("its JVM", "ended before the tests did"));
+        String reason =
+                isStuck
+                        ? "was killed, because no test had ended for %s minutes"
+                                .formatted(PATIENCE_MINUTES)
+                        : "ended before the tests did";
+        failures.add(new ClassResult.Failure("its JVM", reason));
         return new ClassResult(
                 test,
-                0,
+                passed,
                 List.copyOf(failures),
                 List.copyOf(skipped),
                 Duration.ofNanos(System.nanoTime() - begin),
@@ -115,25 +136,34 @@ final class WorkerProcess implements AutoCloseable {
     }
 
     boolean isAlive() {
-        return process.isAlive();
+        return !isStuck && process.isAlive();
+    }
+
+    private CompletableFuture<?> watch(CompletableFuture<?> timer) {
+        var _ = timer.thenRun(() -> Thread.ofVirtual().name("watchdog").start(this::endAsStuck));
+        return timer;
     }
 
     // A JVM that gets the signal QUIT prints what each thread is doing.
-    private void endIfStuck() {
+    private void endAsStuck() {
+        isStuck = true;
         try {
-            Thread.sleep(PATIENCE);
             if (!File.separator.equals("\\")) {
-                new ProcessBuilder("kill", "-QUIT", String.valueOf(process.pid()))
-                        .start()
-                        .waitFor();
+                new ProcessBuilder("kill", "-QUIT", String.valueOf(process.pid())).start();
                 Thread.sleep(Duration.ofSeconds(2));
             }
-            process.destroyForcibly();
-        } catch (InterruptedException _) {
-            // the class is done
-        } catch (IOException _) {
-            process.destroyForcibly();
+        } catch (IOException | InterruptedException _) {
+            // the JVM ends without that list
         }
+        kill();
+    }
+
+    // What its tests have started would otherwise run on beside the next class. Unlike the process,
+    // its handle leaves the output open for the thread that reads it.
+    private void kill() {
+        List<ProcessHandle> started = process.descendants().toList();
+        process.toHandle().destroyForcibly();
+        started.forEach(ProcessHandle::destroyForcibly);
     }
 
     private void note(TestClass test, String line) throws IOException {
@@ -146,10 +176,10 @@ final class WorkerProcess implements AutoCloseable {
         jobs.close();
         try {
             if (!process.waitFor(10, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
+                kill();
             }
         } catch (InterruptedException _) {
-            process.destroyForcibly();
+            kill();
             Thread.currentThread().interrupt();
         }
     }

@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.suite.samples.Ending;
+import proglog.suite.samples.Hanging;
 import proglog.suite.samples.Sample;
 
 final class WorkerProcessTest {
@@ -23,9 +30,13 @@ final class WorkerProcessTest {
         return new TestClass(HERE, type.getName(), Set.of(), false);
     }
 
+    private static WorkerProcess start(Selection selection, SlowTests slow) throws IOException {
+        return WorkerProcess.start(Host.alone(HERE), selection, slow, 0);
+    }
+
     private static ClassResult run(Selection selection, SlowTests slow, Class<?> type)
             throws IOException {
-        try (WorkerProcess worker = WorkerProcess.start(Host.alone(HERE), selection, slow, 0)) {
+        try (WorkerProcess worker = start(selection, slow)) {
             return worker.run(test(type));
         }
     }
@@ -60,6 +71,48 @@ final class WorkerProcessTest {
 
         assertThat(result.failures())
                 .containsExactly(new ClassResult.Failure("its JVM", "ended before the tests did"));
+    }
+
+    @Test
+    void theEndOfEachTestRestartsTheTimer() throws IOException {
+        List<CompletableFuture<?>> timers = new ArrayList<>();
+        try (WorkerProcess worker = start(Selection.QUICK, SlowTests.EXCLUDED)) {
+            var _ =
+                    worker.run(
+                            test(Sample.class),
+                            () -> {
+                                timers.add(new CompletableFuture<>());
+                                return timers.getLast();
+                            });
+        }
+
+        // One timer is for the start, and one for each test: passed, failed and skipped.
+        assertThat(timers).hasSize(4).allMatch(CompletableFuture::isCancelled);
+    }
+
+    @Test
+    @Tag("long")
+    void aStuckJvmIsKilledWithWhatItHasStarted() throws IOException {
+        var timers =
+                List.of(new CompletableFuture<>(), CompletableFuture.completedFuture(true))
+                        .iterator();
+        try (WorkerProcess worker = start(Selection.ALL, SlowTests.EXCLUDED)) {
+            ClassResult result = worker.run(test(Hanging.class), timers::next);
+
+            assertThat(result.passed()).isEqualTo(1);
+            assertThat(result.failures())
+                    .containsExactly(
+                            new ClassResult.Failure(
+                                    "its JVM",
+                                    "was killed, because no test had ended for 50 minutes"));
+            assertThat(worker.isAlive()).isFalse();
+        }
+        try (FileChannel file =
+                        FileChannel.open(
+                                HERE.folder().resolve(Hanging.LOCKED), StandardOpenOption.WRITE);
+                FileLock lock = file.lock()) { // waits until the program has ended
+            assertThat(lock.isValid()).isTrue();
+        }
     }
 
     @Test
