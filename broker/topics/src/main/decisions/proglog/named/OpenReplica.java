@@ -42,6 +42,8 @@ final class OpenReplica {
     private long steadyNanos = NEVER; // the preferred leader has been fit for long enough then
     private int failures; // of actions, in a row
     private long failureWindowNanos; // until then a failure adds to that count
+    private Optional<Work> failedChange = Optional.empty(); // of voters, if the last one has failed
+    private Optional<Work> stuckChange = Optional.empty(); // if it had failed before that, too
     // No step of each kind begins earlier.
     private long changeNanos;
     private long quorumNanos;
@@ -109,12 +111,8 @@ final class OpenReplica {
         Optional<Work> campaign = campaign(raft.latestTerm(), urgency);
         Optional<VoterStep> change =
                 leads ? VoterStep.next(replicas, raft.voters(), view::member) : Optional.empty();
-        boolean isAdmission = change.orElse(null) instanceof VoterStep.Admit;
         offer(Lane.ELECTIONS, handOver(leads).or(() -> leads ? checkQuorum() : campaign), urgency);
-        offer(
-                Lane.VOTERS,
-                change.filter(_ -> view.now >= changeNanos).flatMap(this::changeVoters),
-                urgency.atLeast(isAdmission ? Urgency.NONE : Urgency.BEGUN));
+        offerChange(change, urgency);
         offer(Lane.BALANCE, returnLeadership(leads).filter(_ -> change.isEmpty()), urgency);
         offer(Lane.ENTRIES, leads ? proposeEntry() : Optional.empty(), urgency);
         offer(Lane.BARRIERS, catchUp(raft, reported), urgency);
@@ -129,6 +127,17 @@ final class OpenReplica {
         work.ifPresentOrElse(
                 step -> node.lanes().offer(lane, id, step, urgency),
                 () -> node.lanes().cancel(lane, id));
+    }
+
+    // A move that has begun goes before an admission, which begins another. But a replica that does
+    // not catch up takes ten seconds to fail. A few of those would keep the lane from all less
+    // urgent steps for ever, so a change that is stuck queues up behind them.
+    private void offerChange(Optional<VoterStep> change, Urgency urgency) {
+        Optional<Work> work =
+                change.filter(_ -> view.now >= changeNanos).flatMap(this::changeVoters);
+        boolean isAdmission = change.orElse(null) instanceof VoterStep.Admit;
+        Urgency own = urgency.atLeast(isAdmission ? Urgency.NONE : Urgency.BEGUN);
+        offer(Lane.VOTERS, work, work.equals(stuckChange) ? Urgency.NONE : own);
     }
 
     // A report of an earlier term is older than the election.
@@ -285,6 +294,11 @@ final class OpenReplica {
                 changeNanos = isDone ? changeNanos : view.after(BACKOFF);
                 steadyNanos = NEVER;
             }
+        }
+        if (step.lane() == Lane.VOTERS) {
+            Optional<Work> failed = isDone ? Optional.empty() : Optional.of(step.work());
+            stuckChange = failed.equals(failedChange) ? failed : Optional.empty();
+            failedChange = failed;
         }
         if (step.work() instanceof Step.Transfer) {
             node.agenda().setHandingOver(id, false);

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import proglog.consensus.ClusterNode;
 import proglog.named.Step.Chore;
 import proglog.named.Step.FileChange;
@@ -569,6 +570,49 @@ final class NodeCoreTest {
         pass(700);
 
         assertThat(works()).containsExactly(new Step.Transfer(List.of("b", "c")));
+    }
+
+    // The replicas of these partitions on `c` have no vote yet.
+    private void join(LongStream ids, Phase phase) {
+        ids.forEach(id -> {
+            LogState.Builder partition = all.getLogsOrThrow("log" + id).toBuilder();
+            partition.getCopiesBuilder(2).setPhase(phase);
+            all.putLogs(partition.getName(), partition.build());
+        });
+        feed(new NodeEvent.CatalogueChanged(all.build(), SharedIds.of(all.build())));
+        pass(1000);
+    }
+
+    private List<Long> changingVoters() {
+        return running.stream()
+                .filter(step -> step.work() instanceof Step.ChangeVoters)
+                .map(Step::id)
+                .toList();
+    }
+
+    private void failChangesOfVoters() {
+        end(Step.ChangeVoters.class, new Step.Failed("it does not catch up"));
+        pass(3000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "IN_USE"})
+    void movesThatKeepFailingLetAnotherMoveBegin(Urgency ofTheFailing) {
+        int failing = 2 * Step.Lane.VOTERS.limit;
+        long other = failing + 1L;
+        quiesce(failing + 1, "a");
+        String idle = Assignments.group(all.getLogsOrThrow("log" + other));
+        var urgent = report(peer().setUrgency(ofTheFailing.reported()));
+        reports("c", urgent.putCopies(idle, peer().build()));
+        join(LongStream.rangeClosed(1, failing), Phase.PHASE_JOINING);
+        join(LongStream.of(other), Phase.PHASE_FENCED);
+
+        for (int round = 0; round < 4; round++) { // each of them is tried twice
+            assertThat(changingVoters()).hasSize(Step.Lane.VOTERS.limit).doesNotContain(other);
+            failChangesOfVoters();
+        }
+
+        assertThat(changingVoters()).hasSize(Step.Lane.VOTERS.limit).contains(other);
     }
 
     @Test
