@@ -23,6 +23,9 @@ final class OpenReplica {
     private static final int FEW_ELECTIONS = 32;
     private static final long NEVER = Long.MAX_VALUE;
 
+    /// A change of voters, and how far the replica that it adds has caught up.
+    private record Attempt(Work change, long lastIndex) {}
+
     private final NodeContext node;
     private final NodeView view;
     private final long id;
@@ -42,8 +45,8 @@ final class OpenReplica {
     private long steadyNanos = NEVER; // the preferred leader has been fit for long enough then
     private int failures; // of actions, in a row
     private long failureWindowNanos; // until then a failure adds to that count
-    private Optional<Work> failedChange = Optional.empty(); // of voters, if the last one has failed
-    private Optional<Work> stuckChange = Optional.empty(); // if it had failed before that, too
+    private Optional<Attempt> failed = Optional.empty(); // the last one, if it has failed
+    private Optional<Attempt> stuck = Optional.empty(); // the same, if it equals the failure before
     // No step of each kind begins earlier.
     private long changeNanos;
     private long quorumNanos;
@@ -137,7 +140,14 @@ final class OpenReplica {
                 change.filter(_ -> view.now >= changeNanos).flatMap(this::changeVoters);
         boolean isAdmission = change.orElse(null) instanceof VoterStep.Admit;
         Urgency own = urgency.atLeast(isAdmission ? Urgency.NONE : Urgency.BEGUN);
-        offer(Lane.VOTERS, work, work.equals(stuckChange) ? Urgency.NONE : own);
+        offer(Lane.VOTERS, work, work.map(this::attempt).equals(stuck) ? Urgency.NONE : own);
+    }
+
+    // The steps of a long copy fail, too, because they do not wait for its end. It is not stuck.
+    private Attempt attempt(Work change) {
+        return change instanceof Step.ChangeVoters(_, VoterStep.Add(_, var added))
+                ? new Attempt(change, replicas.report(added.name()).getLastIndex())
+                : new Attempt(change, 0);
     }
 
     // A report of an earlier term is older than the election.
@@ -296,9 +306,9 @@ final class OpenReplica {
             }
         }
         if (step.lane() == Lane.VOTERS) {
-            Optional<Work> failed = isDone ? Optional.empty() : Optional.of(step.work());
-            stuckChange = failed.equals(failedChange) ? failed : Optional.empty();
-            failedChange = failed;
+            Optional<Attempt> last = isDone ? Optional.empty() : Optional.of(attempt(step.work()));
+            stuck = last.equals(failed) ? last : Optional.empty();
+            failed = last;
         }
         if (step.work() instanceof Step.Transfer) {
             node.agenda().setHandingOver(id, false);

@@ -591,7 +591,7 @@ final class NodeCoreTest {
     }
 
     private void failChangesOfVoters() {
-        end(Step.ChangeVoters.class, new Step.Failed("it does not catch up"));
+        end(Step.ChangeVoters.class, new Step.Failed("it has not caught up"));
         pass(3000);
     }
 
@@ -613,6 +613,22 @@ final class NodeCoreTest {
         }
 
         assertThat(changingVoters()).hasSize(Step.Lane.VOTERS.limit).contains(other);
+    }
+
+    @Test
+    void longCopiesThatAdvanceGoBeforeAnotherMove() {
+        int copying = 2 * Step.Lane.VOTERS.limit;
+        long other = copying + 1L;
+        quiesce(copying + 1, "a");
+        join(LongStream.rangeClosed(1, copying), Phase.PHASE_JOINING);
+        join(LongStream.of(other), Phase.PHASE_FENCED);
+
+        for (int round = 1; round <= 10; round++) {
+            reports("c", report(peer().setLastIndex(round)));
+            failChangesOfVoters();
+
+            assertThat(changingVoters()).hasSize(Step.Lane.VOTERS.limit).doesNotContain(other);
+        }
     }
 
     @Test
