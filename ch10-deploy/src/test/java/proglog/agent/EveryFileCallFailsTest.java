@@ -21,7 +21,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import proglog.JavaCommand;
 import proglog.agent.ReplicaLives.Stage;
 
 /// Lets each call to the file system fail once, in each stage of the life of a leader and of a
@@ -86,12 +85,23 @@ final class EveryFileCallFailsTest {
         run(stage, true, Integer.MAX_VALUE);
     }
 
+    // The process holds more than a thousand replicas for minutes. The flags of JavaCommand are for
+    // short programs: their collector would stop all replicas for most of an election timeout.
+    private static ProcessBuilder withFlagsOfANode() {
+        return new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "@../tools/launcher/jvm.flags",
+                "-cp",
+                System.getProperty("java.class.path"),
+                FileFaults.class.getName());
+    }
+
     private void run(Stage stage, boolean cutsPower, int most)
             throws IOException, InterruptedException {
         System.out.println("FAULTS_SEED=" + seed);
         Path real = directory.toRealPath();
         Path output = real.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder(JavaCommand.of(FileFaults.class));
+        ProcessBuilder builder = withFlagsOfANode();
         Stream.of(real, stage, cutsPower, seed, most)
                 .map(String::valueOf)
                 .forEach(builder.command()::add);
