@@ -22,6 +22,9 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
+      - uses: actions/setup-node@v4
+        with:
+          node-version: '26'
       - run: .ci/run
       - uses: actions/upload-artifact@v4
         if: failure()

@@ -54,6 +54,9 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
+      - uses: actions/setup-node@v4
+        with:
+          node-version: '26'
       - run: .ci/full ${{ matrix.step }}
       - uses: actions/upload-artifact@v4
         if: always()

@@ -4,7 +4,6 @@
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, cpSync, existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { check } from './lib/check.js'
 import { glossary } from './lib/glossary.js'
 import { home } from './lib/home.js'
@@ -12,7 +11,7 @@ import { Needed, placeOfSource } from './lib/links.js'
 import { convert, relink } from './lib/markdown.js'
 import { answerFiles, chapterOf, pages, placeOf, read, root, wide } from './lib/pages.js'
 
-const book = dirname(fileURLToPath(import.meta.url))
+const book = import.meta.dirname
 const folder = join(book, 'target', 'pages')
 const site = join(book, 'target', 'site')
 const base = process.env.BOOK_BASE ?? '/'
@@ -80,7 +79,7 @@ function collect() {
   return needed
 }
 
-if (Number(process.versions.node.split('.')[0]) < 18) fail(`Node 18 or newer is needed, this is ${process.versions.node}`)
+if (Number(process.versions.node.split('.')[0]) < 26) fail(`Node.js 26 or newer is needed, this is ${process.versions.node}`)
 install()
 let needed
 try {

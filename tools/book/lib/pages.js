@@ -1,9 +1,8 @@
 // Which pages the book has, in the order in which they are read. Everything comes from files that are there anyway.
 import { existsSync, readFileSync, readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
-export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..')
+export const root = join(import.meta.dirname, '..', '..', '..')
 
 const files = (folder, pattern) =>
   readdirSync(join(root, folder))

@@ -70,7 +70,7 @@ public final class NodeClient {
     private static void require(String... programs) {
         for (String program : programs) {
             if (!isInstalled(program)) {
-                String message = program + " is not installed (apt-get install nodejs npm)";
+                String message = program + " is missing: install Node.js 26";
                 if ("true".equals(System.getenv("REQUIRE_NODE"))) {
                     fail(message + ", and REQUIRE_NODE=true forbids to skip this");
                 }

@@ -65,7 +65,7 @@ final class ExampleClientsTest {
 
     @Test
     void nodeAppendsAndReads() throws IOException, InterruptedException {
-        require("command -v node && command -v npm", "REQUIRE_NODE", "nodejs npm");
+        require("command -v node && command -v npm", "REQUIRE_NODE", "install Node.js 26");
         copy("examples/clients/node/client.js");
         copy("ch04-grpc/src/test/node/package.json");
         copy("ch04-grpc/src/test/node/package-lock.json");
@@ -88,7 +88,7 @@ final class ExampleClientsTest {
         require(
                 "test -x %s && %s -c 'import grpc'".formatted(PLUGIN, python),
                 "REQUIRE_PYTHON",
-                "python3-grpcio protobuf-compiler-grpc");
+                "apt-get install python3-grpcio protobuf-compiler-grpc");
         copy("examples/clients/python/client.py");
         run(
                 "protoc",
@@ -124,10 +124,10 @@ final class ExampleClientsTest {
         Files.copy(source, directory.resolve(source.getFileName()));
     }
 
-    private void require(String script, String variable, String packages)
+    private void require(String script, String variable, String advice)
             throws IOException, InterruptedException {
         if (!succeeds(script)) {
-            String missing = "a tool is missing (apt-get install %s)".formatted(packages);
+            String missing = "a tool is missing: " + advice;
             if ("true".equals(System.getenv(variable))) {
                 fail("%s, and %s=true forbids to skip this", missing, variable);
             }

@@ -198,8 +198,8 @@ record Commands(Machine machine, Checkout checkout) {
     private Plan book(String word) {
         if (!machine.has("node") || !machine.has("npm")) {
             throw LaunchException.missingPrerequisite(
-                    "the book is made by Node: install version 18 or newer, with npm (apt install"
-                            + " nodejs npm), then try again");
+                    "the book is made by Node.js: install version 26 or newer, with npm, then try"
+                            + " again");
         }
         if (!word.isEmpty() && !word.equals("serve")) {
             throw LaunchException.unknown("word after book", word, List.of("serve"));

@@ -48,9 +48,9 @@ record Site(Path folder, HttpServer server) implements AutoCloseable {
             process = builder.start();
         } catch (IOException e) {
             if ("true".equals(System.getenv("REQUIRE_NODE"))) {
-                throw new AssertionError("no Node: apt-get install nodejs npm", e);
+                throw new AssertionError("node is missing: install Node.js 26", e);
             }
-            return Assumptions.abort("no Node on this machine: apt-get install nodejs npm");
+            return Assumptions.abort("node is missing: install Node.js 26");
         }
         if (!process.waitFor(15, TimeUnit.MINUTES)) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
