@@ -37,6 +37,7 @@ final class MappedFile implements Closeable {
                 path, MapMode.READ_WRITE, size, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
+    @SuppressWarnings("MustBeClosedChecker") // the mapped file owns the arena, and closes it
     private static MappedFile map(Path path, MapMode mode, long size, OpenOption... options)
             throws IOException {
         Arena arena = Arena.ofShared();

@@ -77,7 +77,7 @@ final class BackwardReader {
         }
         end = records.isEmpty() ? startOfGap(from) : from;
         window = Math.max(from - end, bytes < WINDOW_BYTES / 2 ? 2 * window : window);
-        return records;
+        return List.copyOf(records);
     }
 
     // One past the last record below `offset`.

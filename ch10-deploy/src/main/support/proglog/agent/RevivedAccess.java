@@ -35,6 +35,6 @@ final class RevivedAccess {
         lines.add(
                 "WARNING: repeat each later revocation, denial and change of a password before"
                         + " clients connect");
-        return lines;
+        return List.copyOf(lines);
     }
 }

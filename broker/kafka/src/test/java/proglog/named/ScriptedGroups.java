@@ -1,8 +1,8 @@
 package proglog.named;
 
 import java.lang.reflect.Proxy;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import proglog.Bytes;
@@ -14,8 +14,10 @@ import proglog.consensus.Leadership;
 /// package because only partitions may create a store. For one thread only.
 public final class ScriptedGroups {
 
+    private record Proposal(Bytes command, CompletableFuture<Boolean> result) {}
+
     private final GroupStore.State state = new GroupStore.State();
-    private final Map<CompletableFuture<Boolean>, Bytes> pending = new LinkedHashMap<>();
+    private final List<Proposal> pending = new ArrayList<>();
     private boolean commitsAtOnce;
     private Leadership leadership = new Leadership(1, Optional.empty(), true);
     private final GroupStore store =
@@ -32,7 +34,7 @@ public final class ScriptedGroups {
             case "leadership" -> leadership;
             case "propose" -> {
                 CompletableFuture<Boolean> result = new CompletableFuture<>();
-                pending.put(result, (Bytes) arguments[1]);
+                pending.add(new Proposal((Bytes) arguments[1], result));
                 if (commitsAtOnce) {
                     commit();
                 }
@@ -48,14 +50,15 @@ public final class ScriptedGroups {
 
     /// Applies all proposed changes.
     public void commit() {
-        pending.forEach((result, command) -> {
+        for (Proposal proposal : pending) {
+            Bytes command = proposal.command();
             if (command.byteAt(0) == CommandKind.ROSTERS) {
                 state.applyRoster(CommandKind.content(command));
             } else {
                 state.apply(CommandKind.content(command));
             }
-            result.complete(true);
-        });
+            proposal.result().complete(true);
+        }
         pending.clear();
     }
 
@@ -67,8 +70,8 @@ public final class ScriptedGroups {
 
     /// Rejects the changes that are not committed, as a full disk does.
     public void fail() {
-        pending.keySet()
-                .forEach(result -> result.completeExceptionally(LogUnavailableException.closed()));
+        pending.forEach(
+                one -> one.result().completeExceptionally(LogUnavailableException.closed()));
         pending.clear();
     }
 

@@ -119,7 +119,7 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
                             .formatted(
                                     topic, partitions.size() - present.size(), partitions.size()));
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static List<String> describe(String topic, CleanupPolicy policy, Due due) {
@@ -245,6 +245,6 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
                     "%s of the transactional ids, unused for a week; they need no keeping, because their producers are fenced"
                             .formatted(ids));
         }
-        return lines;
+        return List.copyOf(lines);
     }
 }

@@ -5,6 +5,7 @@ import static proglog.named.Timeline.SECOND;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -242,7 +243,7 @@ final class SimulatedReports {
             groups.addAll(before.keySet());
         }
         groups.removeIf(group -> Objects.equals(before.get(group), after.get(group)));
-        return groups;
+        return Collections.unmodifiableSet(groups);
     }
 
     // A node whose report is late keeps its last one for some seconds, if it responds to other

@@ -125,7 +125,7 @@ final class StatusCommand extends LocalCommand {
             WaitNotice.waitFor("the metrics of " + node.name());
             found.add(NodeState.of(node, plan));
         }
-        return found;
+        return List.copyOf(found);
     }
 
     @Override

@@ -351,7 +351,7 @@ final class TopicCommands {
                                 () -> delete(cluster.logs(), topic.getKey(), topic.getValue()),
                                 Optional.of(FanOut.CALLS)));
             }
-            return steps;
+            return List.copyOf(steps);
         }
 
         private static void requireEmpty(String topic, List<LogInfo> partitions)

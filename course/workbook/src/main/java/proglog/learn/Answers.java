@@ -196,7 +196,7 @@ record Answers(Course course) {
     }
 
     /// Whether the answer of `stage` is an earlier one, and not the chapter's: it or a later stage
-    /// in the same files has a directory in `stages`.
+    /// in the same files has a directory in `stages/`.
     boolean isEarlier(Stage stage) {
         return stage.chapter().stages().stream()
                 .dropWhile(other -> !other.equals(stage))
@@ -208,7 +208,7 @@ record Answers(Course course) {
         return ownFolder(stage).orElse(stage.chapter().folder().resolve("answer"));
     }
 
-    /// The directory in `stages`, if this stage has one.
+    /// The directory in `stages/`, if this stage has one.
     Optional<Path> ownFolder(Stage stage) {
         return Optional.of(stage.chapter().folder().resolve("stages").resolve(stage.id()))
                 .filter(Files::isDirectory);

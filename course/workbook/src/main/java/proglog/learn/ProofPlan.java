@@ -59,6 +59,6 @@ record ProofPlan(
         List<String> problems = new ArrayList<>();
         outcome.hung().ifPresent(test -> problems.add("%s did not end".formatted(test)));
         some.forEach(one -> one.problem(outcome).ifPresent(problems::add));
-        return problems;
+        return List.copyOf(problems);
     }
 }

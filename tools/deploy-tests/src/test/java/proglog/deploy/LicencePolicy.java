@@ -61,7 +61,7 @@ record LicencePolicy(
     private Set<String> known(JsonNode library) {
         String corrected = corrections.get(name(library));
         if (corrected != null) {
-            return Set.of(corrected);
+            return new TreeSet<>(Set.of(corrected));
         }
         return ChartReferences.items(library.path("licenses"))
                 .map(LicencePolicy::said)

@@ -1,6 +1,7 @@
 package proglog.deploy;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +75,7 @@ record MountReferences(ChartReferences references, ChartReferences.Pods pods) {
         if (files.isEmpty()) {
             missing.add("volume %s holds nothing".formatted(volume.path("name").asString()));
         }
-        return files;
+        return Collections.unmodifiableSet(files);
     }
 
     private Set<String> source(

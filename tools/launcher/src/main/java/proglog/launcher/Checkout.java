@@ -172,6 +172,6 @@ public record Checkout(Path root) {
             return List.of();
         }
         jars.addAll(Jvm.jars(target.resolve("lib")));
-        return jars;
+        return List.copyOf(jars);
     }
 }

@@ -74,6 +74,6 @@ final class NamedHistory {
         });
         List<Violation> violations = new ArrayList<>();
         broken.forEach((promise, evidence) -> violations.add(new Violation(promise, evidence)));
-        return violations;
+        return List.copyOf(violations);
     }
 }

@@ -43,7 +43,7 @@ final class Values {
             boolean isLong = draws.oneIn(10);
             values.add(isLong ? text(draws.bytes(near(LENGTHS, draws))) : draws.oneOf(words));
         }
-        return values;
+        return List.copyOf(values);
     }
 
     private static int near(List<Integer> limits, Draws draws) {

@@ -67,7 +67,7 @@ final class SimulatedNode {
         }
         members = new TreeMap<>(listed);
         suspects = new TreeSet<>(suspected);
-        return changes;
+        return List.copyOf(changes);
     }
 
     private Event belief(int tick, Kind kind, String other, String what) {

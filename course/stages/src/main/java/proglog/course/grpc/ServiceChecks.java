@@ -9,7 +9,7 @@ import proglog.course.Log;
 /// What the checks of calls and of streams share. [CallChecks] and [StreamChecks] extend it.
 abstract class ServiceChecks {
 
-    /// The reader's service for `log`, whose method `append` tells `appends` of each call.
+    /// The reader's service for `log`, which tells `appends` of each append.
     protected abstract BindableService service(Log log, Consumer<ProducerSequence> appends);
 
     Scene start() throws IOException {

@@ -89,7 +89,7 @@ public record Replays(RaftServer.Factory factory, Consumer<RaftServer> beforeThe
             words.add("search");
         }
         words.set(0, CODES.getOrDefault(words.getFirst(), words.getFirst()));
-        return words;
+        return List.copyOf(words);
     }
 
     private static Optional<Simulator.Run> find(Simulator simulator, String name) {
