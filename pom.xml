@@ -108,37 +108,38 @@
 
     <assertj.version>3.27.7</assertj.version>
     <atomix.version>3.1.12</atomix.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <grpc.version>1.85.1</grpc.version>
-    <grpc.protoc-gen.version>1.83.1</grpc.protoc-gen.version>
-    <jackson.version>3.2.4</jackson.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <grpc.version>1.86.0</grpc.version>
+    <grpc.protoc-gen.version>1.86.0</grpc.protoc-gen.version>
+    <jackson.version>3.3.1</jackson.version>
     <jcasbin.version>1.99.0</jcasbin.version>
     <jraft.version>1.4.1</jraft.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.3.2</kafka.version>
     <kafka.oldest.version>3.9.1</kafka.oldest.version>
     <lincheck.version>3.7</lincheck.version>
-    <logback.version>1.6.6</logback.version>
-    <lz4.version>1.10.2</lz4.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <otel.version>1.65.0</otel.version>
-    <otel.instrumentation.version>2.31.1</otel.instrumentation.version>
+    <logback.version>1.6.10</logback.version>
+    <lz4.version>1.17.1</lz4.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <!-- What the instrumentation is built with. -->
+    <otel.version>1.68.0</otel.version>
+    <otel.instrumentation.version>2.34.0</otel.instrumentation.version>
     <otel.proto.version>1.3.2-alpha</otel.proto.version>
-    <otel.sender.version>1.63.0</otel.sender.version>
     <picocli.version>4.7.7</picocli.version>
-    <prometheus.version>1.8.0</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <!-- What gRPC and JRaft are built with. -->
     <protobuf.version>3.25.9</protobuf.version>
-    <re2j.version>1.8</re2j.version>
-    <snakeyaml.version>3.0.1</snakeyaml.version>
-    <selenium.version>4.52.0</selenium.version>
+    <re2j.version>1.9</re2j.version>
+    <snakeyaml.version>3.2</snakeyaml.version>
+    <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snappy.version>1.1.10.7</snappy.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <zstd.version>1.5.6-10</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
   <dependencyManagement>
@@ -174,7 +175,7 @@
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.22.4</version>
+        <version>2.23.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -295,7 +296,7 @@
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
       </dependency>
-      <!-- The port for Kafka uses classes of it that are no public API. The three codecs are those that it is built with. -->
+      <!-- The port for Kafka uses classes of it that are no public API. Its release is the one whose requests a node serves. -->
       <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
@@ -396,12 +397,12 @@
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.21.0</version>
+        <version>3.22.0</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.21.0</version>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>io.atomix</groupId>
@@ -438,12 +439,12 @@
       <dependency>
         <groupId>io.dropwizard.metrics</groupId>
         <artifactId>metrics-core</artifactId>
-        <version>4.2.37</version>
+        <version>4.2.40</version>
       </dependency>
       <dependency>
         <groupId>org.jctools</groupId>
         <artifactId>jctools-core</artifactId>
-        <version>4.0.5</version>
+        <version>4.0.7</version>
       </dependency>
       <dependency>
         <groupId>org.testcontainers</groupId>
@@ -453,7 +454,7 @@
       <dependency>
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
-        <version>9.9</version>
+        <version>9.11.1</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>
@@ -474,7 +475,7 @@
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>33.6.0-jre</version>
+        <version>33.8.0-jre</version>
       </dependency>
       <dependency>
         <groupId>com.google.j2objc</groupId>
@@ -489,7 +490,7 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.14.0</version>
+        <version>2.15.0</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -505,12 +506,6 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcutil-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
-      </dependency>
-      <!-- before its BOM's version, which is not complete everywhere; it needs the SDK's interfaces only -->
-      <dependency>
-        <groupId>io.opentelemetry</groupId>
-        <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
-        <version>${otel.sender.version}</version>
       </dependency>
       <!-- newer ones need protobuf 4 -->
       <dependency>
@@ -676,7 +671,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- @{argLine} is filled late by jacoco -->
             <argLine>@{argLine} "@${maven.multiModuleProjectDirectory}/tools/launcher/test.flags" ${tests.flags}</argLine>
@@ -702,7 +697,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <configuration>
             <!-- each subject's directory has one -->
             <excludes>
@@ -741,7 +736,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-help-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.6.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
@@ -766,24 +761,24 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
-            <binaryMavenPlugins>
-              <binaryMavenPlugin>
+            <protoc>${protobuf.version}</protoc>
+            <plugins>
+              <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
                 <version>${grpc.protoc-gen.version}</version>
                 <options>@generated=omit</options>
-              </binaryMavenPlugin>
-            </binaryMavenPlugins>
+              </plugin>
+            </plugins>
           </configuration>
         </plugin>
         <plugin>
           <!-- publishes a module's own POM without its parent, with the versions that this sets -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <flattenMode>ossrh</flattenMode>
             <updatePomFile>true</updatePomFile>
@@ -802,12 +797,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
-          <version>2.19.1</version>
+          <version>2.26.1</version>
         </plugin>
         <plugin>
           <!-- of everything: ./mvnw -DskipTests package cyclonedx:makeAggregateBom -->
@@ -828,7 +823,7 @@
         <plugin>
           <groupId>org.jacoco</groupId>
           <artifactId>jacoco-maven-plugin</artifactId>
-          <version>0.8.15</version>
+          <version>0.8.16</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -836,7 +831,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>rules</id>
@@ -846,7 +841,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.7,4)</version>
+                  <version>[3.10,4)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[17,)</version>
@@ -876,7 +871,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>source-directories</id>
@@ -1126,7 +1121,7 @@
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
-            <version>1.30.0</version>
+            <version>1.30.2</version>
             <configuration>
               <targetClasses>${pit.classes}</targetClasses>
               <targetTests>
@@ -1211,7 +1206,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <includes>

@@ -19,12 +19,12 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <docker-java.version>3.7.1</docker-java.version>
     <helm-java.version>0.0.21</helm-java.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
-    <jnats.version>2.26.2</jnats.version>
+    <jnats.version>2.27.0</jnats.version>
   </properties>
 
   <dependencyManagement>

@@ -17,7 +17,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <spring.version>7.1.0</spring.version>
+    <spring.version>7.1.1</spring.version>
     <node>${project.build.outputDirectory}/proglog/kafkatest/node</node>
     <!-- The node's jars are there only after packaging. -->
     <tests.phase>integration-test</tests.phase>

@@ -120,7 +120,7 @@
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
-      <version>24.0.0</version>
+      <version>27.0.1</version>
       <exclusions>
         <exclusion>
           <groupId>com.squareup.okhttp3</groupId>

@@ -16,7 +16,7 @@
   <description>Kafka's own tests, run against a node: -Pkafka-suites. Large, so it is no part of a normal build.</description>
 
   <properties>
-    <byte-buddy.version>1.18.15</byte-buddy.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
     <!-- Kafka's version. Its tests read their display names, which JUnit 6 writes differently. -->
     <junit.version>5.13.1</junit.version>
     <mockito.version>5.20.0</mockito.version>

@@ -18,7 +18,7 @@
   <properties>
     <!-- The newest, whatever the nodes have. -->
     <kafka.version>4.4.0</kafka.version>
-    <spring-kafka.version>4.2.0</spring-kafka.version>
+    <spring-kafka.version>4.2.1</spring-kafka.version>
     <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <tests.phase>integration-test</tests.phase>
     <tests.timeout>600 s</tests.timeout>

@@ -15,7 +15,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>4.3.1</version>
+      <version>4.3.2</version>
     </dependency>
     <!-- what it says goes to standard error, so to a file -->
     <dependency>

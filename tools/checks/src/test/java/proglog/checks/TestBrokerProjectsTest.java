@@ -180,7 +180,7 @@ final class TestBrokerProjectsTest {
     @Test
     void kafkaStreams() throws Exception {
         Path program = projects.copy(SHOP);
-        addDependency(program, "org.apache.kafka", "kafka-streams", "4.3.1");
+        addDependency(program, "org.apache.kafka", "kafka-streams", "4.4.0");
         Files.delete(program.resolve("src/test/java/shop/ShopTest.java"));
         Files.copy(
                 projects.root().resolve(OTHERS + "StreamsTest.java"),

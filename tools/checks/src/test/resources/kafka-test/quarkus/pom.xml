@@ -13,7 +13,8 @@
       <dependency>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
-        <version>3.33.2</version>
+        <!-- The test runs on Java 17, and Quarkus 4 does not. -->
+        <version>3.40.2.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -44,7 +45,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
     </plugins>
   </build>
