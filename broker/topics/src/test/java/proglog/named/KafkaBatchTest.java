@@ -255,13 +255,23 @@ final class KafkaBatchTest {
     @Test
     void believesNoLength() {
         byte[] twoGigabytes = {-2, -1, -1, -1, 7, 0};
-        for (CompressionType type : List.of(CompressionType.NONE, CompressionType.SNAPPY)) {
-            assertThatThrownBy(() -> stored(batch(type, 1, twoGigabytes), true))
-                    .hasFieldOrPropertyWithValue("reason", "MESSAGE_TOO_LARGE");
-        }
+        assertThatThrownBy(() -> stored(batch(CompressionType.NONE, 1, twoGigabytes), true))
+                .hasFieldOrPropertyWithValue("reason", "MESSAGE_TOO_LARGE");
+        // No block of Snappy can expand that far.
+        assertThatThrownBy(() -> stored(batch(CompressionType.SNAPPY, 1, twoGigabytes), true))
+                .hasFieldOrPropertyWithValue("reason", "INVALID_RECORD");
         byte[] valueBeyondItsRecord = {12, 0, 0, 0, 1, 2, 7, 0};
         assertThatThrownBy(() -> stored(batch(CompressionType.NONE, 1, valueBeyondItsRecord), true))
                 .hasFieldOrPropertyWithValue("reason", "INVALID_RECORD");
+    }
+
+    @Test
+    void rejectsAHugeBlockOfSnappy() throws IOException {
+        byte[] block = org.xerial.snappy.Snappy.compress(new byte[25 << 20]);
+
+        assertThatThrownBy(() -> stored(batch(CompressionType.SNAPPY, 1, block), true))
+                .hasFieldOrPropertyWithValue("reason", "MESSAGE_TOO_LARGE")
+                .hasMessageContaining("a block of Snappy may have");
     }
 
     @ParameterizedTest
