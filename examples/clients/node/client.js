@@ -1,6 +1,6 @@
 // Appends a record to partition 0 of the topic "greetings", and prints all records of that partition.
 //
-//   node client.js <server> <directory of the certificates> <directory of protos>...
+//   node client.js <host name:port> <directory of the certificates> <directory of protos>...
 const fs = require('node:fs');
 const path = require('node:path');
 const grpc = require('@grpc/grpc-js');

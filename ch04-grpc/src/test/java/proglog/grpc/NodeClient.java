@@ -52,13 +52,13 @@ public final class NodeClient {
         return client;
     }
 
-    /// Checks the server at `address`, and returns a line for each check that failed.
+    /// Checks the server at the loopback `address`, and returns a line for each check that failed.
     ///
     /// @param files authority, certificate and key; none for plaintext
     public List<String> failures(InetSocketAddress address, Path... files)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("node", "client.js"));
-        command.add(address.getHostString() + ":" + address.getPort());
+        command.add("localhost:" + address.getPort()); // TLS in Node.js takes no IP address
         command.add(folder.resolve("protos").toAbsolutePath().toString());
         Arrays.stream(files).map(file -> file.toAbsolutePath().toString()).forEach(command::add);
         List<String> lines = run(CHECK_SECONDS, command).lines().toList();
@@ -87,7 +87,6 @@ public final class NodeClient {
     private String run(int seconds, List<String> command) throws IOException, InterruptedException {
         Path printed = folder.resolve(command.getFirst() + ".out");
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-        builder.environment().put("NODE_NO_WARNINGS", "1"); // of an IP address as a TLS host name
         Process program =
                 builder.redirectErrorStream(true).redirectOutput(printed.toFile()).start();
         if (!program.waitFor(seconds, TimeUnit.SECONDS)) {

@@ -75,7 +75,7 @@ final class ExampleClientsTest {
                 "hello from Node",
                 "node",
                 "client.js",
-                address(),
+                address().replace("127.0.0.1", "localhost"),
                 certificates(),
                 logProtos,
                 topicProtos);
@@ -140,8 +140,7 @@ final class ExampleClientsTest {
     }
 
     private String run(String... command) throws IOException, InterruptedException {
-        // Node warns of an IP address as a TLS host name.
-        Outcome outcome = Outcome.of(directory, Map.of("NODE_NO_WARNINGS", "1"), List.of(command));
+        Outcome outcome = Outcome.of(directory, Map.of(), List.of(command));
         assertThat(outcome.exitCode()).as(outcome.printed()).isZero();
         return outcome.printed();
     }
