@@ -209,8 +209,9 @@
               </includes>
               <implicit>class</implicit>
               <proc>none</proc>
-              <!-- Without the names of local variables, the library and its dependencies stay at 12 MB. -->
+              <!-- Without the names of variables, the library and its dependencies stay at 12 MB. The jar of sources has them. -->
               <debuglevel>lines,source</debuglevel>
+              <parameters>false</parameters>
               <compilerArgs combine.self="override"/>
               <annotationProcessorPaths combine.self="override"/>
             </configuration>
