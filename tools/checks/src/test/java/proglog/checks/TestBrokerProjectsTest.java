@@ -140,7 +140,7 @@ final class TestBrokerProjectsTest {
 
     private Path springBoot3() throws IOException {
         Path program = projects.copy(OTHERS + "spring");
-        replace(program.resolve("pom.xml"), "4.2.0", "3.5.16");
+        replace(program.resolve("pom.xml"), "4.2.1", "3.5.16");
         replace(
                 program.resolve("pom.xml"),
                 ".boot</groupId>\n      <artifactId>spring-boot-starter-kafka",

@@ -14,7 +14,7 @@
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
         <!-- The test runs on Java 17, and Quarkus 4 does not. -->
-        <version>3.40.2.1</version>
+        <version>3.38.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
