@@ -12,7 +12,8 @@
   <packaging>pom</packaging>
 
   <properties>
-    <kafka.version>4.4.0</kafka.version>
+    <!-- The release whose requests a node serves: KafkaOracleTest compares the node with this broker. -->
+    <kafka.version>4.3.2</kafka.version>
   </properties>
 
   <dependencies>
