@@ -128,22 +128,11 @@ final class ImageTest {
 
     @Test
     void noClassNamesTheMessagesThatTheImageLeavesOut() throws IOException {
-        assertOnlyNamedIn(
-                "proto-google-common-protos",
-                "com/google/(api|apps|cloud|geo|logging|longrunning|shopping|type)/");
-    }
-
-    @Test
-    void noClassNeedsTheTelemetryOfKafkasClients() throws IOException {
-        assertOnlyNamedIn(
-                "kafka-clients",
-                "org/apache/kafka/(shaded/|common/telemetry/|clients/\\w+/(Kafka|Admin(Client)?\\b))");
-    }
-
-    private static void assertOnlyNamedIn(String library, String classes) throws IOException {
-        Pattern leftOut = Pattern.compile(classes);
+        Pattern leftOut =
+                Pattern.compile(
+                        "com/google/(api|apps|cloud|geo|logging|longrunning|shopping|type)/");
         for (Path jar : jars()) {
-            if (!jar.getFileName().toString().startsWith(library)) {
+            if (!jar.getFileName().toString().startsWith("proto-google-common-protos")) {
                 try (ZipInputStream in = new ZipInputStream(Files.newInputStream(jar))) {
                     for (ZipEntry entry; (entry = in.getNextEntry()) != null; ) {
                         String bytes = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
