@@ -13,8 +13,8 @@
       <dependency>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
-        <!-- The test runs on Java 17, and Quarkus 4 does not. -->
-        <version>3.38.1</version>
+        <!-- The line with long-term support. The test runs on Java 17, and Quarkus 4 does not. -->
+        <version>3.33.2</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
