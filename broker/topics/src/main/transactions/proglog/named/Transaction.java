@@ -283,6 +283,7 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
         if (isPrevious(producer)) {
             // A producer that is told of an invalid state gives up, while a fenced one starts over.
             if (state.getPhase() == Phase.PHASE_EMPTY
+                    || (state.getPhase() == Phase.PHASE_COMPLETE_ABORT && result == Result.COMMIT)
                     || (state.getIsForced() && (result == Result.COMMIT || !supportsEpochBump))) {
                 throw fenced();
             }

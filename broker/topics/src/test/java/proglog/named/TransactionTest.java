@@ -148,6 +148,14 @@ final class TransactionTest {
     }
 
     @Test
+    void aCommitIsFencedOnceTheAbortOfItsEpochIsComplete() {
+        assertThat(apply(one -> one.end(producer, ABORT, TV_2)).getPhase())
+                .isEqualTo(Phase.PHASE_COMPLETE_ABORT);
+
+        assertThat(rejection(one -> one.end(producer, COMMIT, TV_2))).isEqualTo("PRODUCER_FENCED");
+    }
+
+    @Test
     void anAbortWithoutATransactionFencesABatchThatIsOnItsWay() {
         assertThat(rejection(one -> one.end(producer, COMMIT, TV_2)))
                 .isEqualTo("INVALID_TXN_STATE");

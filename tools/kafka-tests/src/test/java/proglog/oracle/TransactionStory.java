@@ -289,8 +289,7 @@ final class TransactionStory {
         }
         describe("a timeout");
         state = "TimedOut";
-        boolean commits =
-                dice.oneIn(2) && !(bumps && story.differences.include("transaction timeout"));
+        boolean commits = dice.oneIn(2);
         dice.<Runnable>of(
                         () -> endOnce(sender, commits),
                         () -> init(sender, TIMEOUT_MILLIS),
