@@ -25,8 +25,8 @@ import proglog.named.v1.RosterMember;
 /// holds a response back until its member [#isStored]. A rejected request throws an `ApiException`.
 /// Not thread-safe.
 ///
-/// A change of members, subscriptions or topics raises the group's epoch, and gives it a new
-/// [Target]. The [Handover] then moves each member towards that target.
+/// A change of members, subscriptions, topics or the assignor raises the group's epoch, and gives
+/// it a new [Target]. The [Handover] then moves each member towards that target.
 ///
 /// Any response may be lost, so an assignment is repeated until its member has acknowledged it.
 final class EpochGroup {
@@ -258,6 +258,10 @@ final class EpochGroup {
         drop(member);
         target.forget(member.id());
         epoch++;
+        if (members.isEmpty()) {
+            target.emptyAt(epoch);
+            assignedAt = Long.MIN_VALUE;
+        }
     }
 
     /// Removes the members that have timed out, and returns them.

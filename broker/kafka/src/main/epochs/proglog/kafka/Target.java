@@ -29,11 +29,13 @@ final class Target {
 
     private Map<String, Set<PartitionKey>> shares = new HashMap<>(); // none is empty
     private int epoch;
+    private Assignor assignor;
     private long partitions;
     private Optional<TopicLayout> basis = Optional.empty();
 
     Target(int epoch, Collection<EpochMember> members) {
         this.epoch = epoch;
+        this.assignor = assignor(members);
         members.forEach(member -> shares.put(member.id(), Set.copyOf(member.assigned.keySet())));
         shares.values().removeIf(Set::isEmpty);
         partitions = shares.values().stream().mapToLong(Set::size).sum();
@@ -50,7 +52,7 @@ final class Target {
     }
 
     /// Computes the target again unless it is known to fit `members` and `topics`. Returns the
-    /// group's epoch, which is above `groupEpoch` if that epoch has had another target.
+    /// group's epoch, which is above `groupEpoch` if that epoch has had another target or assignor.
     ///
     /// @param room throws unless the group may grow by that many bytes
     int update(
@@ -67,9 +69,12 @@ final class Target {
         if (count > partitions) {
             room.accept((count - partitions) * BYTES_OF_A_PARTITION);
         }
-        Map<String, Set<PartitionKey>> next = assignor(members).assign(subscribers, shares);
+        Assignor chosen = assignor(members);
+        Map<String, Set<PartitionKey>> next = chosen.assign(subscribers, shares);
         next.values().removeIf(Set::isEmpty);
-        epoch = groupEpoch == epoch && !next.equals(shares) ? groupEpoch + 1 : groupEpoch;
+        boolean differs = chosen != assignor || !next.equals(shares);
+        epoch = groupEpoch == epoch && differs ? groupEpoch + 1 : groupEpoch;
+        assignor = chosen;
         shares = next;
         partitions = count;
         basis = Optional.of(topics);
@@ -111,6 +116,13 @@ final class Target {
     void forget(String id) {
         partitions -= of(id).size();
         shares.remove(id);
+    }
+
+    /// Makes it the target of `groupEpoch`, in which the group has no members.
+    void emptyAt(int groupEpoch) {
+        epoch = groupEpoch;
+        assignor = assignor(List.of());
+        doubt();
     }
 
     /// The partitions that the member `id` is to have.

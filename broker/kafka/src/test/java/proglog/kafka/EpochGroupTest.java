@@ -71,6 +71,21 @@ final class EpochGroupTest {
     }
 
     @Test
+    void anEmptyGroupHasTheTargetOfItsEpoch() {
+        var _ = send(plain("ann", Heartbeat.LEAVES));
+
+        assertThat(group.epoch()).isEqualTo(3);
+        assertThat(group.target().epoch()).isEqualTo(3);
+    }
+
+    @Test
+    void anotherAssignorRaisesTheEpoch() {
+        assertThat(send(plain("ann", 2).setServerAssignor("uniform")).memberEpoch()).isEqualTo(2);
+
+        assertThat(send(plain("ann", 2).setServerAssignor("range")).memberEpoch()).isEqualTo(3);
+    }
+
+    @Test
     void storesOnlyTheMemberThatHasChanged() {
         var _ = group.takeUnstored();
         group.stored(true);
