@@ -16,6 +16,10 @@ enum ExpectedCause {
     NO_SPACE("No space left on device", FaultKind.FULL_DISK),
     /// The shim rejects new files and sockets with `EMFILE`.
     NO_DESCRIPTORS("Too many open files", FaultKind.NO_DESCRIPTORS),
+    /// JRaft empties a snapshot's directory with `File.listFiles`, which hides that `EMFILE`.
+    FAILED_LISTING(
+            "Unknown I/O error listing contents of directory|/snapshots/temp cannot be emptied$",
+            FaultKind.NO_DESCRIPTORS),
     /// The run makes the directory of the snapshots immutable.
     IMMUTABLE("Operation not permitted|^java\\.n?io\\..*/snapshots", FaultKind.FAILING_SNAPSHOT),
     /// The run flips a bit in a file.

@@ -27,6 +27,19 @@ final class ServerLogScanTest {
     }
 
     @Test
+    void aLackOfDescriptorsExplainsAListingThatFailsWithoutACause() {
+        String log =
+                """
+                19:15:00.117 ERROR LocalSnapshotStorage - Fail to destroy snapshot /d/snapshots/temp.
+                java.io.IOException: Unknown I/O error listing contents of directory: /d/snapshots/temp
+                19:15:00.169 WARN  A - retrying: java.io.IOException: /d/snapshots/temp cannot be emptied
+                """;
+
+        assertThat(scan(log, FaultKind.NO_DESCRIPTORS)).isEmpty();
+        assertThat(scan(log, FaultKind.FULL_DISK)).hasSize(2);
+    }
+
+    @Test
     void listsEachDistinctExceptionOnce() {
         String log =
                 """
