@@ -17,6 +17,9 @@ record PathTable(List<Row> rows) {
     /// In the place of steps: `.ci/run` is enough.
     static final String GATE = "gate";
 
+    /// In the place of steps: every step of the other rows, but the mutations.
+    private static final String ALL = "all";
+
     /// One pattern of the table, with the steps of its line.
     record Row(String glob, Pattern pattern, List<String> steps) {
 
@@ -34,11 +37,27 @@ record PathTable(List<Row> rows) {
     }
 
     static PathTable parse(List<String> lines) {
-        return new PathTable(
-                lines.stream()
-                        .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                        .flatMap(line -> rows(line).stream())
-                        .toList());
+        var written =
+                new PathTable(
+                        lines.stream()
+                                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                                .flatMap(line -> rows(line).stream())
+                                .toList());
+        return new PathTable(written.rows().stream().map(written::spelledOut).toList());
+    }
+
+    private Row spelledOut(Row row) {
+        return row.steps().contains(ALL) ? new Row(row.glob(), steps()) : row;
+    }
+
+    /// Every step that a row names, but the mutations.
+    List<String> steps() {
+        return rows.stream()
+                .flatMap(row -> row.steps().stream())
+                .filter(step -> !step.equals(GATE) && !step.equals(ALL))
+                .filter(step -> !step.startsWith("mutations "))
+                .distinct()
+                .toList();
     }
 
     private static List<Row> rows(String line) {

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -157,14 +156,14 @@ final class StepsTest {
     }
 
     @Test
-    void theTableThePageAndTheWorkflowHaveTheStepsOfTheScript() throws IOException {
-        Stream<String> ofTheTable =
-                TABLE.rows().stream()
-                        .flatMap(row -> row.steps().stream())
-                        .filter(step ->
-                                !step.equals(PathTable.GATE) && !step.startsWith("mutations "));
+    void everyStepCoversTheVersionsOfTheLibraries() {
+        assertThat(TABLE.row("pom.xml").orElseThrow().steps())
+                .containsExactlyInAnyOrderElementsOf(bodies.keySet());
+    }
 
-        assertThat(ofTheTable.distinct()).containsExactlyInAnyOrderElementsOf(bodies.keySet());
+    @Test
+    void theTableThePageAndTheWorkflowHaveTheStepsOfTheScript() throws IOException {
+        assertThat(TABLE.steps()).containsExactlyInAnyOrderElementsOf(bodies.keySet());
         assertThat(named("docs/development/checks.md", "(?m)^\\| `([a-z-]+)` "))
                 .containsExactlyInAnyOrderElementsOf(bodies.keySet());
         assertThat(named(".github/workflows/full.yml", "(?m)^ {10}- ([a-z-]+)$"))
