@@ -19,6 +19,8 @@
     <byte-buddy.version>1.18.18</byte-buddy.version>
     <!-- Kafka's version. Its tests read their display names, which JUnit 6 writes differently. -->
     <junit.version>5.13.1</junit.version>
+    <!-- The newest release of that jar which resolves. Its tests run with the clients of kafka.version. -->
+    <kafka.client-tests.version>4.3.1</kafka.client-tests.version>
     <mockito.version>5.20.0</mockito.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -123,7 +125,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients-integration-tests</artifactId>
-      <version>${kafka.version}</version>
+      <version>${kafka.client-tests.version}</version>
       <classifier>test</classifier>
     </dependency>
     <dependency>
