@@ -16,12 +16,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.Background;
 import proglog.cluster.v1.ClusterGrpc;
 import proglog.cluster.v1.SavePositionRequest;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogsGrpc;
 import proglog.logs.v1.Retention;
 import proglog.named.Holder;
+import proglog.v1.GetServersRequest;
+import proglog.v1.Server;
 
 /// A position counts for its client's principal, whichever node the client has called.
 @Tag("cluster")
@@ -51,19 +54,32 @@ final class PositionSharesTest {
         return SavePositionRequest.newBuilder().setName("job-" + number).build();
     }
 
-    private void saveInOrders(int number) {
+    private static LogsGrpc.LogsBlockingStub orders(ManagedChannel channel) {
         Metadata name = new Metadata();
         name.put(Metadata.Key.of("proglog-log", Metadata.ASCII_STRING_MARSHALLER), "orders");
-        var _ =
-                LogsGrpc.newBlockingStub(channels.get(number % 3))
-                        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(name))
-                        .savePosition(position(number));
+        return LogsGrpc.newBlockingStub(channel)
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(name));
+    }
+
+    private static boolean knowsTheLeaderOfOrders(ManagedChannel channel) {
+        return orders(channel)
+                .getServers(GetServersRequest.getDefaultInstance())
+                .getServersList()
+                .stream()
+                .anyMatch(Server::getIsLeader);
+    }
+
+    private void saveInOrders(int number) {
+        var _ = orders(channels.get(number % 3)).savePosition(position(number));
     }
 
     @Test
     void inAPartition() throws IOException {
         try (Proglog root = agents.connect("root")) {
             var _ = root.logs().create("orders", Retention.getDefaultInstance(), 1).offsets();
+        }
+        for (ManagedChannel channel : channels) { // until then a follower cannot forward a call
+            Background.until(() -> knowsTheLeaderOfOrders(channel));
         }
         int share = 1000 + 9000 * 3 / 4; // the first 1,000 have no principal
         for (int number = 0; number < share; number++) {
