@@ -129,11 +129,12 @@ final class BalancedChannelTest {
         }
     }
 
+    // The followers end too: a follower would get the append once the leader is unreachable.
     @Test
     void anAppendWaitsForItsLeaderToComeBack() throws InterruptedException {
         log.append(X);
         int port = a.port();
-        a.close();
+        List.of(b, c, a).forEach(ScriptedServer::close);
         Background.until(() -> !canAppend(Duration.ofMillis(100)));
 
         try (Background<Long> append = Background.start(() -> log.append(X))) {
