@@ -136,9 +136,7 @@ final class NatsCluster implements AutoCloseable {
             Await.until(
                     "a stream on three nodes of NATS",
                     () -> {
-                        for (Server each : servers) {
-                            each.requireAlive();
-                        }
+                        requireAlive();
                         return connection.jetStreamManagement().addStream(stream) != null;
                     });
             awaitCurrent(connection);
@@ -162,17 +160,28 @@ final class NatsCluster implements AutoCloseable {
         return Nats.connect(options.build());
     }
 
-    /// Waits until all nodes have all of the stream.
+    /// Waits until all nodes have all of the stream. A failure has the leader's view of the
+    /// replicas, and a node that has exited ends the wait at once.
     void awaitCurrent(Connection connection) throws IOException, InterruptedException {
         JetStreamManagement management = connection.jetStreamManagement();
         Await.until(
                 "all of the stream on three nodes of NATS",
                 () -> {
+                    requireAlive();
                     ClusterInfo cluster = management.getStreamInfo(STREAM).getClusterInfo();
-                    return cluster.getLeader() != null
-                            && cluster.getReplicas().size() == NODES - 1
-                            && cluster.getReplicas().stream().allMatch(Replica::isCurrent);
+                    if (cluster.getLeader() == null
+                            || cluster.getReplicas().size() != NODES - 1
+                            || !cluster.getReplicas().stream().allMatch(Replica::isCurrent)) {
+                        throw new IOException(cluster.toString());
+                    }
+                    return true;
                 });
+    }
+
+    private void requireAlive() throws IOException {
+        for (Server each : servers) {
+            each.requireAlive();
+        }
     }
 
     /// The number of the node that leads the stream.
