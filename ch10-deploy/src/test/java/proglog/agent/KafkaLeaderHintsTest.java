@@ -39,13 +39,9 @@ final class KafkaLeaderHintsTest {
         try (TestAgents agents = TestAgents.in(folder)) {
             TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
             agents.startThree();
-            for (String node : List.of("a", "b", "c")) { // any of them may get to create the topic
-                try (RawKafka raw = kafka.raw(node, Optional.of("root"))) {
-                    Background.until(() -> metadata(raw).brokers().size() == 3);
-                }
-            }
             try (Admin admin = kafka.admin("root");
                     RawKafka follower = kafka.raw("b", Optional.of("root"))) {
+                Background.until(() -> metadata(follower).brokers().size() == 3);
                 List<Integer> replicas =
                         Stream.of("a", "b", "c")
                                 .flatMap(node ->

@@ -48,12 +48,13 @@ public final class TopicBatch {
         this.deadline = deadline;
         this.leaders = leaders;
         this.groups = node.registry().edits(onlyChecks);
-        this.refresh = new FutureTask<>(() -> node.editor().current(deadline));
+        this.refresh = new FutureTask<>(() -> changes.refresh(deadline), true);
         this.preparation =
                 new FutureTask<>(() -> changes.prepareCreation(this::refresh, deadline), true);
     }
 
-    /// Like [Topics#refresh], but further calls only repeat the outcome of the first.
+    /// Like [Topics#refresh], and [Topics#brokers] then has every node that joined before this
+    /// call. Further calls only repeat the outcome of the first.
     public void refresh() {
         once(refresh);
     }

@@ -74,9 +74,19 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
         return routes.node().editor().cluster().commands().isPresent();
     }
 
+    /// Makes this node's catalogue and its list of nodes current. One Raft log has both, but the
+    /// reports take the list from it only when they poll.
+    void refresh(Deadline deadline) {
+        var _ = routes.node().editor().current(deadline);
+        NodeStatuses reports = routes.node().reports();
+        if (!reports.nodes().equals(reports.members())) {
+            var _ = reports.askAll();
+        }
+    }
+
     /// Fails unless the cluster can create topics, and waits for what placement needs.
     ///
-    /// @param refresh makes this node's catalogue current
+    /// @param refresh runs [#refresh], unless the batch has done so
     void prepareCreation(Runnable refresh, Deadline deadline) {
         if (!arePossible()) {
             throw Rejection.failedPrecondition("only a cluster with the engine jraft has topics");

@@ -1,0 +1,62 @@
+package proglog.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import proglog.Background;
+
+/// Kafka's controller knows a broker before any client does, and so must each node that changes
+/// topics.
+@Tag("cluster")
+@Tag("seconds")
+final class KafkaNewNodeTest {
+
+    @Test
+    void aNodeCountsForTheReplicationFactorOnceItHasJoined(@TempDir Path folder) throws Exception {
+        try (TestAgents agents = TestAgents.in(folder)) {
+            TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
+            agents.start("a");
+            try (RawKafka first = kafka.raw("a", Optional.of("root"))) {
+                assertThat(create(first, "one", 1)).isEmpty();
+
+                join(agents, "b");
+                assertThat(create(first, "two", 2)).isEmpty();
+
+                join(agents, "c");
+                assertThat(create(first, "three", 3)).isEmpty();
+                assertThat(create(first, "four", 4)).startsWith("the cluster has 3 nodes");
+            }
+        }
+    }
+
+    private static void join(TestAgents agents, String name) throws Exception {
+        agents.launch(name);
+        var consensus = agents.agent("a").log().consensus();
+        Background.until(() ->
+                consensus.nodes().stream()
+                        .anyMatch(node -> node.name().equals(name) && consensus.hasVote(node)));
+    }
+
+    // Returns the error's message, which is empty after a success.
+    private static String create(RawKafka node, String name, int replicationFactor)
+            throws Exception {
+        var request = new CreateTopicsRequestData().setTimeoutMs(30_000);
+        request.topics()
+                .add(
+                        new CreatableTopic()
+                                .setName(name)
+                                .setNumPartitions(1)
+                                .setReplicationFactor((short) replicationFactor));
+        var response = (CreateTopicsResponseData) node.call(request, 7).data();
+        return Objects.requireNonNullElse(response.topics().find(name).errorMessage(), "");
+    }
+}
