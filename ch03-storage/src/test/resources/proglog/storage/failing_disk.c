@@ -39,6 +39,7 @@ static struct watch {
 } watches[8192];
 static _Atomic int watched, kept_files;
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t naming[] = {[0 ... sizeof watches / sizeof *watches - 1] = PTHREAD_MUTEX_INITIALIZER};
 
 /* Lets the nth `call` in `directory` answer EIO, and perhaps all calls after it. A call is a function
  * and a file without its numbers, such as "write log/.store". Returns the number of the watch. */
@@ -131,18 +132,31 @@ static int watched_sync_fails(int fd) {
     return 0;
 }
 
-static int named(int result, const char *from, const char *to, const char *replaced) {
-    if (result < 0 || !watched) return result;
+/* A change of a name lasts from here until `named`. The changes of one watch take turns, so that a
+ * change keeps exactly what it removes. A change that began before its watch has kept nothing, and
+ * is not in the trace. */
+static struct watch *begin_naming(const char *path) {
+    if (!watched) return NULL;
     pthread_mutex_lock(&lock);
-    struct watch *w = watch_of(*from ? from : to);
-    if (w) fprintf(w->trace, "name\t%s\t%s\t%s\n", from, to, replaced);
+    struct watch *w = watch_of(path);
     pthread_mutex_unlock(&lock);
+    if (w) pthread_mutex_lock(&naming[w - watches]);
+    return w;
+}
+
+static int named(struct watch *w, int result, const char *from, const char *to, const char *replaced) {
+    if (!w) return result;
+    pthread_mutex_lock(&lock);
+    if (result >= 0 && w == watch_of(*from ? from : to)) /* the watch may have ended */
+        fprintf(w->trace, "name\t%s\t%s\t%s\n", from, to, replaced);
+    pthread_mutex_unlock(&lock);
+    pthread_mutex_unlock(&naming[w - watches]);
     return result;
 }
 
 /* A directory is kept empty, because no other can be deleted or replaced. */
-static const char *keep(const char *path, char kept[PATH_MAX]) {
-    if (!watch_of(path) || REAL(access)(path, F_OK) != 0) return "";
+static const char *keep(struct watch *w, const char *path, char kept[PATH_MAX]) {
+    if (!w || REAL(access)(path, F_OK) != 0) return "";
     snprintf(kept, PATH_MAX, "%s/%d", getenv("DISK_KEEPS"), kept_files++);
     if (REAL(link)(path, kept) != 0) REAL(mkdir)(kept, 0700);
     return kept;
@@ -183,9 +197,11 @@ int open64(const char *path, int flags, ...) {
     int mode = va_arg(rest, int);
     va_end(rest);
     if (fails("open", path)) return -1;
-    int is_new = watched && (flags & O_CREAT) && REAL(access)(path, F_OK) != 0;
+    struct watch *w = flags & O_CREAT ? begin_naming(path) : NULL;
+    int is_new = w && REAL(access)(path, F_OK) != 0;
     int fd = REAL(open64)(path, flags, mode);
-    return is_new ? named(fd, "", path, "") : fd;
+    named(w, is_new ? fd : -1, "", path, "");
+    return fd;
 }
 
 /* As in Linux, the descriptor is closed even if the call fails. */
@@ -196,25 +212,31 @@ int close(int fd) {
 }
 
 int mkdir(const char *path, mode_t mode) {
-    return fails("mkdir", path) ? -1 : named(REAL(mkdir)(path, mode), "", path, "");
+    if (fails("mkdir", path)) return -1;
+    struct watch *w = begin_naming(path);
+    return named(w, REAL(mkdir)(path, mode), "", path, "");
 }
 
 int link(const char *from, const char *to) {
-    return fails("link", to) ? -1 : named(REAL(link)(from, to), "", to, "");
+    if (fails("link", to)) return -1;
+    struct watch *w = begin_naming(to);
+    return named(w, REAL(link)(from, to), "", to, "");
 }
 
 int rename(const char *from, const char *to) {
     char kept[PATH_MAX];
     if (fails("rename", from)) return -1;
-    const char *replaced = keep(to, kept);
-    return named(REAL(rename)(from, to), from, to, replaced);
+    struct watch *w = begin_naming(from);
+    const char *replaced = keep(w, to, kept);
+    return named(w, REAL(rename)(from, to), from, to, replaced);
 }
 
 #define DELETING(name) int name(const char *path) { \
     char kept[PATH_MAX]; \
     if (fails("delete", path)) return -1; \
-    const char *to = keep(path, kept); \
-    return named(REAL(name)(path), path, to, ""); \
+    struct watch *w = begin_naming(path); \
+    const char *to = keep(w, path, kept); \
+    return named(w, REAL(name)(path), path, to, ""); \
 }
 
 DELETING(unlink)
