@@ -200,7 +200,7 @@ int open64(const char *path, int flags, ...) {
     struct watch *w = flags & O_CREAT ? begin_naming(path) : NULL;
     int is_new = w && REAL(access)(path, F_OK) != 0;
     int fd = REAL(open64)(path, flags, mode);
-    named(w, is_new ? fd : -1, "", path, "");
+    named(w, is_new ? fd : -1, "", path, ""); /* opening an old file changes no name */
     return fd;
 }
 

@@ -26,7 +26,7 @@ import proglog.agent.ReplicaLives.Stage;
 /// Lets each call to the file system fail once, in each stage of the life of a leader and of a
 /// follower, with and without compaction. The replica must get back in sync by itself, with its own
 /// files and every acknowledged record. [FileFaults] runs the cases; `FAULTS_SEED` repeats a choice
-/// of them.
+/// of them, as far as the replicas make the same calls again.
 @Tag("cluster")
 @Tag("external")
 @EnabledOnOs(OS.LINUX)
