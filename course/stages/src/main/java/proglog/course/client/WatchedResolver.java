@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Delayed;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.BiFunction;
 import java.util.function.LongPredicate;
@@ -54,7 +55,6 @@ final class WatchedResolver extends Network {
 
     WatchedResolver(int size, boolean isOneHost) {
         super(size, isOneHost);
-        timers.setRemoveOnCancelPolicy(true);
     }
 
     static String text(Network network, List<EquivalentAddressGroup> groups) {
@@ -158,9 +158,12 @@ final class WatchedResolver extends Network {
         }
     }
 
-    /// The timers whose remaining milliseconds are like this.
+    /// The timers that are set, and whose remaining milliseconds are like this. An executor that
+    /// removes cancelled timers would not do: it queues one again that was cancelled after a run.
     List<Runnable> timers(LongPredicate millis) {
-        return timers.getQueue().stream().filter(timer -> millis.test(millis(timer))).toList();
+        return timers.getQueue().stream()
+                .filter(timer -> !((Future<?>) timer).isCancelled() && millis.test(millis(timer)))
+                .toList();
     }
 
     static long millis(Runnable timer) {
