@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,14 +27,16 @@ final class KafkaNewNodeTest {
             TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
             agents.start("a");
             try (RawKafka first = kafka.raw("a", Optional.of("root"))) {
-                assertThat(create(first, "one", 1)).isEmpty();
+                assertThat(create(first, "one", 1)).matches(ApiError::isSuccess);
 
                 join(agents, "b");
-                assertThat(create(first, "two", 2)).isEmpty();
+                assertThat(create(first, "two", 2)).matches(ApiError::isSuccess);
 
                 join(agents, "c");
-                assertThat(create(first, "three", 3)).isEmpty();
-                assertThat(create(first, "four", 4)).startsWith("the cluster has 3 nodes");
+                assertThat(create(first, "three", 3)).matches(ApiError::isSuccess);
+                ApiError tooMany = create(first, "four", 4);
+                assertThat(tooMany.error()).isEqualTo(Errors.INVALID_REPLICATION_FACTOR);
+                assertThat(tooMany.message()).startsWith("the cluster has 3 nodes");
             }
         }
     }
@@ -46,8 +49,7 @@ final class KafkaNewNodeTest {
                         .anyMatch(node -> node.name().equals(name) && consensus.hasVote(node)));
     }
 
-    // Returns the error's message, which is empty after a success.
-    private static String create(RawKafka node, String name, int replicationFactor)
+    private static ApiError create(RawKafka node, String name, int replicationFactor)
             throws Exception {
         var request = new CreateTopicsRequestData().setTimeoutMs(30_000);
         request.topics()
@@ -57,6 +59,7 @@ final class KafkaNewNodeTest {
                                 .setNumPartitions(1)
                                 .setReplicationFactor((short) replicationFactor));
         var response = (CreateTopicsResponseData) node.call(request, 7).data();
-        return Objects.requireNonNullElse(response.topics().find(name).errorMessage(), "");
+        var topic = response.topics().find(name);
+        return new ApiError(topic.errorCode(), topic.errorMessage());
     }
 }
