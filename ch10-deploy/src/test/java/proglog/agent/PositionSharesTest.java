@@ -8,21 +8,33 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
+import proglog.Deadline;
 import proglog.cluster.v1.ClusterGrpc;
 import proglog.cluster.v1.SavePositionRequest;
+import proglog.consensus.ReplicatedLog;
+import proglog.consensus.positions.PositionCommand;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogsGrpc;
 import proglog.logs.v1.Retention;
 import proglog.named.Holder;
+import proglog.named.NamedLogs;
+import proglog.named.Partition;
+import proglog.named.Topics;
 import proglog.v1.GetServersRequest;
 import proglog.v1.Server;
 
@@ -31,14 +43,20 @@ import proglog.v1.Server;
 @Tag("slow") // quick: PositionRoomTest and PositionsTest
 final class PositionSharesTest {
 
+    private static final List<String> NODES = List.of("a", "b", "c");
+    private static final int UNCOUNTED = 1000; // the first names have no principal
+    private static final int IN_FLIGHT = 250; // a leader rejects commands beyond 512
+
     private final List<ManagedChannel> channels = new ArrayList<>();
     private TestAgents agents;
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
         agents = TestAgents.in(directory);
+        // The leader stays on a busy machine: the stubs of this test do not retry.
+        NODES.forEach(node -> agents.settings(node).put(Setting.ELECTION_TIMEOUT, "2s"));
         agents.startThree();
-        for (String node : List.of("a", "b", "c")) {
+        for (String node : NODES) {
             String address = "127.0.0.1:" + agents.agent(node).rpcAddress().getPort();
             channels.add(Grpc.newChannelBuilder(address, agents.credentials("root")).build());
         }
@@ -73,18 +91,56 @@ final class PositionSharesTest {
         var _ = orders(channels.get(number % 3)).savePosition(position(number));
     }
 
+    // A node shows its partitions only through its ports.
+    private ReplicatedLog leaderOfOrders() throws ReflectiveOperationException {
+        Field logs = Agent.class.getDeclaredField("logs");
+        logs.setAccessible(true);
+        for (String node : NODES) {
+            Topics topics = ((NamedLogs) logs.get(agents.agent(node))).topics();
+            Optional<Partition> led = topics.partition("orders", 0).flatMap(topics::led);
+            if (led.isPresent()) {
+                return led.get().log();
+            }
+        }
+        throw new AssertionError("no node leads orders");
+    }
+
+    // A client's new names take a round of Raft each, so thousands of them would take minutes.
+    private static void fill(ReplicatedLog leader, int from, int to, int holder) {
+        long term = leader.consensus().leadership().term();
+        Deadline deadline = Deadline.after(Duration.ofSeconds(60));
+        IntStream.range(from, to)
+                .mapToObj(number -> new PositionCommand(position(number).getName(), 0, holder))
+                .map(command -> leader.consensus().propose(term, command.encode()))
+                .gather(Gatherers.windowFixed(IN_FLIGHT))
+                .forEach(window -> window.forEach(deadline::await));
+    }
+
+    /// Saves the last uncounted names and the first counted ones, one of either on each node.
+    private static void assertCountsOnEachNode(ReplicatedLog leader, IntConsumer save) {
+        fill(leader, 0, UNCOUNTED - 3, 0);
+
+        IntStream.range(UNCOUNTED - 3, UNCOUNTED + 3).forEach(save);
+
+        assertThat(leader.positions().holders().values())
+                .filteredOn(key -> key != 0)
+                .hasSize(3)
+                .containsOnly(Holder.key("root"));
+    }
+
     @Test
-    void inAPartition() throws IOException {
+    void inAPartition() throws Exception {
         try (Proglog root = agents.connect("root")) {
             var _ = root.logs().create("orders", Retention.getDefaultInstance(), 1).offsets();
         }
         for (ManagedChannel channel : channels) { // until then a follower cannot forward a call
             Background.until(() -> knowsTheLeaderOfOrders(channel));
         }
-        int share = 1000 + 9000 * 3 / 4; // the first 1,000 have no principal
-        for (int number = 0; number < share; number++) {
-            saveInOrders(number);
-        }
+        ReplicatedLog leader = leaderOfOrders();
+        assertCountsOnEachNode(leader, this::saveInOrders);
+        int share = UNCOUNTED + 9000 * 3 / 4;
+        fill(leader, UNCOUNTED + 3, share - 3, Holder.key("root"));
+        IntStream.range(share - 3, share).forEach(this::saveInOrders);
 
         for (int number : List.of(share, share + 1, share + 2)) {
             assertThatThrownBy(() -> saveInOrders(number))
@@ -95,15 +151,12 @@ final class PositionSharesTest {
 
     @Test
     void inTheDefaultLog() {
-        for (int number = 0; number < 1003; number++) {
-            var _ =
-                    ClusterGrpc.newBlockingStub(channels.get(number % 3))
-                            .savePosition(position(number));
-        }
-
-        assertThat(agents.leader().log().positions().holders().values())
-                .filteredOn(key -> key != 0)
-                .hasSize(3)
-                .containsOnly(Holder.key("root"));
+        assertCountsOnEachNode(
+                agents.leader().log(),
+                number -> {
+                    var _ =
+                            ClusterGrpc.newBlockingStub(channels.get(number % 3))
+                                    .savePosition(position(number));
+                });
     }
 }
