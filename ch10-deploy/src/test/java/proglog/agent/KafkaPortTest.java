@@ -67,6 +67,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
@@ -771,7 +772,7 @@ final class KafkaPortTest {
                 newer.subscribe(List.of("orders"));
                 awaitShares(1, List.of(classic, newer));
                 assertThat(classic.assignment()).doesNotContainAnyElementsOf(newer.assignment());
-                classic.commitSync();
+                Background.until(() -> commitsAfterAPoll(classic));
                 assertThat(admin.describeConsumerGroups(List.of("rolling")).all().get().values())
                         .flatMap(group -> group.members())
                         .map(member -> member.upgraded().orElseThrow())
@@ -787,6 +788,17 @@ final class KafkaPortTest {
             });
         }
         root.logs().deleteGroup("rolling");
+    }
+
+    // A cooperative member has its share before its last rebalance ends, and cannot commit in it.
+    private static boolean commitsAfterAPoll(KafkaConsumer<String, String> member) {
+        assertThat(member.poll(Duration.ofMillis(20))).isEmpty();
+        try {
+            member.commitSync();
+            return true;
+        } catch (RebalanceInProgressException _) {
+            return false;
+        }
     }
 
     private static void awaitShares(int each, List<KafkaConsumer<String, String>> members) {
