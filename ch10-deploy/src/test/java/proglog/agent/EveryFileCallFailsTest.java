@@ -61,6 +61,7 @@ final class EveryFileCallFailsTest {
     // The other stages wait for a cleaning, which is retried only after half a minute.
     @Test
     @Tag("long")
+    @Timeout(value = MINUTES + 1, unit = TimeUnit.MINUTES)
     void aReplicaSurvivesASampleOfTheFailures() throws Exception {
         List<Stage> quick =
                 Stream.of(Stage.values())
