@@ -830,6 +830,24 @@
 
     <plugins>
       <plugin>
+        <!-- Earlier versions kept local clusters in target. One that runs cannot move out. -->
+        <artifactId>maven-clean-plugin</artifactId>
+        <inherited>false</inherited>
+        <configuration>
+          <excludeDefaultDirectories>true</excludeDefaultDirectories>
+          <filesets>
+            <fileset>
+              <directory>${project.build.directory}</directory>
+              <excludes>
+                <exclude>cluster/**</exclude>
+                <exclude>rescue/**</exclude>
+                <exclude>*.backup.gz</exclude>
+              </excludes>
+            </fileset>
+          </filesets>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.8.0</version>
         <executions>

@@ -58,7 +58,7 @@ final class CertificateAuthority {
                             ? "run this command where the key of this CA is kept, and name that"
                                     + " directory with --dir"
                             : "name the directory of your cluster's CA with --dir, which is"
-                                    + " target/cluster/certs after ./proglog up. Only a new cluster"
+                                    + " local-cluster/certs after ./proglog up. Only a new cluster"
                                     + " needs a new CA, from ./proglog certs authority";
             throw new IOException("%s does not exist; %s".formatted(files.key(), advice));
         }

@@ -58,20 +58,6 @@ final class ClusterDirectoryTest {
     }
 
     @Test
-    void deletesEverythingExceptTheLock() throws IOException {
-        directory.write(new ClusterPlan(1, 9400));
-        Files.createDirectories(directory.certificates());
-        Files.writeString(directory.certificates().resolve("ca.pem"), "ca");
-        Files.writeString(directory.lock(), "");
-
-        directory.delete();
-
-        assertThat(directory.path()).isDirectoryContaining(directory.lock()::equals);
-        assertThat(directory.path())
-                .isDirectoryNotContaining(file -> !file.equals(directory.lock()));
-    }
-
-    @Test
     void keepsSettings() {
         ClusterPlan plan =
                 new ClusterPlan(3, 9400, EngineKind.ATOMIX, Map.of(Setting.SEGMENT_BYTES, "1MiB"));

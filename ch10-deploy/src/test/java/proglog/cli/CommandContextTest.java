@@ -38,7 +38,7 @@ final class CommandContextTest {
 
         assertThat(with(Map.of("PROGLOG_HOME", home + "/x/..")).home()).isEqualTo(home);
         assertThat(with(Map.of("PROGLOG_HOME", home.toString())).clusterDirectory())
-                .isEqualTo(home.resolve("target/cluster"));
+                .isEqualTo(home.resolve("local-cluster"));
         assertThat(with(Map.of("PROGLOG_CLUSTER_DIR", "x/../elsewhere")).clusterDirectory())
                 .isEqualTo(elsewhere);
     }

@@ -154,7 +154,9 @@ final class LocalCommandsTest {
     }
 
     @Test
-    void stopWithoutARunningNode() {
+    void stopWithoutARunningNode() throws IOException {
+        cli.directory().write(new ClusterPlan(1, 9400));
+
         assertThat(cli.run("down"))
                 .extracting(TestCli.Result::exitCode, TestCli.Result::printed)
                 .containsExactly(0, "no node was running; data stays in %s\n".formatted(folder));

@@ -39,7 +39,7 @@ import proglog.v1.Server;
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./proglog servers",
-            "  ./proglog servers --addr 127.0.0.1:8410 --certs target/cluster/certs"
+            "  ./proglog servers --addr 127.0.0.1:8410 --certs local-cluster/certs"
         })
 final class ServersCommand extends ClientCommand {
 

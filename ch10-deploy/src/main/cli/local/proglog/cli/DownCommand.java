@@ -1,12 +1,12 @@
 package proglog.cli;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
+import proglog.VisibleText;
 
 /// `proglog down`: stops the local cluster.
 @Command(
@@ -27,7 +27,9 @@ final class DownCommand extends LocalCommand {
 
     @Option(
             names = "--delete",
-            description = "Also delete the records, the certificates and the server logs.")
+            description =
+                    "Also delete the records, the certificates and the server logs. Files that"
+                        + " Proglog has not made stay.")
     private boolean deletes;
 
     DownCommand(CommandContext context) {
@@ -36,31 +38,46 @@ final class DownCommand extends LocalCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (!Files.exists(directory().path())) {
-            out().println("no cluster in " + directory().path());
+        ClusterDirectory directory = directory();
+        ClusterFiles files = new ClusterFiles(directory);
+        if (!files.isOurs()) {
+            out().println("no cluster in " + directory.path());
             return ExitCode.OK;
         }
-        try (ClusterLock _ = ClusterLock.acquire(directory(), err())) {
-            List<String> failures = new ArrayList<>();
-            List<RunningNode> running =
-                    RunningNode.findAllToStop(
-                            directory().nodesWithFiles(),
-                            failure -> failures.add(failure.getMessage()));
-            LocalCluster.stop(running, err());
-            int nodes = (int) running.stream().map(RunningNode::node).distinct().count();
-            if (!failures.isEmpty()) {
-                if (nodes > 0) {
-                    out().println(stopped(nodes) + "; data stays in " + directory().path());
-                }
-                throw new IOException(String.join("; ", failures));
-            }
+        String stopped;
+        try (ClusterLock _ = ClusterLock.acquire(directory, err())) {
+            stopped = stop(directory);
             if (deletes) {
-                directory().delete();
+                out().println(stopped + "; deleted " + describe(directory, files.delete()));
+                return ExitCode.OK;
             }
-            String what = deletes ? "; deleted " : "; data stays in ";
-            out().println(stopped(nodes) + what + directory().path());
-            return ExitCode.OK;
         }
+        new ClusterMove(context(), err()).run();
+        out().println(stopped + "; data stays in " + directory().path());
+        return ExitCode.OK;
+    }
+
+    private String stop(ClusterDirectory directory) throws IOException, InterruptedException {
+        List<String> failures = new ArrayList<>();
+        List<RunningNode> running =
+                RunningNode.findAllToStop(
+                        directory.nodesWithFiles(), failure -> failures.add(failure.getMessage()));
+        LocalCluster.stop(running, err());
+        int nodes = (int) running.stream().map(RunningNode::node).distinct().count();
+        if (!failures.isEmpty()) {
+            if (nodes > 0) {
+                out().println(stopped(nodes) + "; data stays in " + directory.path());
+            }
+            throw new IOException(String.join("; ", failures));
+        }
+        return stopped(nodes);
+    }
+
+    private static String describe(ClusterDirectory directory, List<String> kept) {
+        return kept.isEmpty()
+                ? directory.path().toString()
+                : "the cluster in %s, and kept what Proglog has not made: %s"
+                        .formatted(directory.path(), VisibleText.line(String.join(", ", kept)));
     }
 
     private static String stopped(int nodes) {

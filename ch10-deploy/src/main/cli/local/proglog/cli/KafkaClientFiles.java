@@ -16,10 +16,8 @@ import proglog.storage.PortableFiles;
 /// are built on librdkafka, and `client.properties` for Java's. Immutable.
 record KafkaClientFiles(ClusterDirectory directory, ClusterPlan plan) {
 
-    private static final String HEADING = "# written by ./proglog up, which overwrites changes";
-
     private Path kcat() {
-        return directory.path().toAbsolutePath().resolve("kcat.conf");
+        return directory.kcatSettings().toAbsolutePath();
     }
 
     /// The command that lists the brokers and topics, for a shell.
@@ -35,7 +33,7 @@ record KafkaClientFiles(ClusterDirectory directory, ClusterPlan plan) {
     }
 
     void write() throws IOException {
-        List<String> kcat = new ArrayList<>(List.of(HEADING, servers()));
+        List<String> kcat = new ArrayList<>(List.of(ClusterFiles.HEADING, servers()));
         List<String> java = new ArrayList<>(kcat);
         TlsFiles root = TlsFiles.in(directory.certificates().toAbsolutePath(), "root");
         if (!Boolean.parseBoolean(plan.settings().get(Setting.KAFKA_PLAINTEXT))) {
@@ -52,7 +50,7 @@ record KafkaClientFiles(ClusterDirectory directory, ClusterPlan plan) {
             java.add("ssl.keystore.key=" + content(root.key()));
         }
         Files.write(kcat(), kcat);
-        writeSecret(directory.path().resolve("client.properties"), java);
+        writeSecret(directory.clientSettings(), java);
     }
 
     // A user may have taken the client's key away.

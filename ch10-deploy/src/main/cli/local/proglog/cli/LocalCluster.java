@@ -18,7 +18,6 @@ import proglog.consensus.ConsensusConfig;
 import proglog.consensus.jraft.Relocation;
 import proglog.grpc.WaitNotice;
 import proglog.named.StoppedLogs;
-import proglog.storage.DurableFiles;
 
 /// Starts and stops the nodes of a local cluster. Not thread-safe; its caller holds the cluster's
 /// lock.
@@ -38,10 +37,7 @@ record LocalCluster(
             boolean isAlone = !NodeSearch.anyRuns(all);
             throw new IOException(taken.get().message() + (isAlone ? "" : " after ./proglog down"));
         }
-        for (LocalNode node : all) {
-            Files.createDirectories(node.folder());
-            DurableFiles.replace(node.settings(), node.yaml(directory, all, plan));
-        }
+        directory.writeSettings(plan);
         if (Files.exists(directory.moving())) {
             move(all);
         }

@@ -50,8 +50,8 @@ import proglog.security.CertsCommand;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all nodes have joined and know the leader",
-            "1:a port is in use, the backup cannot be restored, or a node cannot start;"
-                    + " no node was left running",
+            "1:a port is in use, the directory has other files, the backup cannot be restored,"
+                    + " or a node cannot start; no node was left running",
             "2:wrong usage"
         },
         footerHeading = "%nExamples:%n",
@@ -99,7 +99,11 @@ final class UpCommand extends LocalCommand {
     public Integer call() throws IOException, InterruptedException {
         NodeLauncher.of(context()); // fails before anything is written
         WaitNotice.waitFor("the nodes to start");
+        new ClusterMove(context(), err()).run();
+        ClusterFiles files = new ClusterFiles(directory());
+        files.claim(); // before the lock file is made
         try (ClusterLock _ = ClusterLock.acquire(directory(), err())) {
+            files.mark(); // again, in case this has waited for `down --delete`
             Optional<ClusterPlan> existing = directory().plan();
             ClusterPlan plan = wanted(existing);
             List<LocalNode> down = new ArrayList<>(directory().nodes(plan));

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import proglog.kafka.UsersFile;
 import proglog.storage.DurableFiles;
-import proglog.storage.PortableFiles;
 
-/// The directory of a local cluster. Immutable.
+/// The directory of a local cluster. [ClusterFiles] must know each of its files. Immutable.
 ///
 /// ```
+/// .proglog-cluster     marks the directory as one that `up` has taken
 /// cluster.properties   number of nodes, and the first port
 /// moving               exists until all nodes know their new ports
 /// lock                 held by a command that starts or stops nodes
@@ -41,6 +41,14 @@ record ClusterDirectory(Path path) {
         return accessPolicy().resolveSibling(UsersFile.NAME);
     }
 
+    Path kcatSettings() {
+        return path.resolve("kcat.conf");
+    }
+
+    Path clientSettings() {
+        return path.resolve("client.properties");
+    }
+
     Path lock() {
         return path.resolve("lock");
     }
@@ -62,7 +70,7 @@ record ClusterDirectory(Path path) {
 
     /// Saves the plan atomically.
     void write(ClusterPlan plan) throws IOException {
-        Files.createDirectories(path);
+        new ClusterFiles(this).mark();
         DurableFiles.replace(planFile(), plan.text());
     }
 
@@ -92,16 +100,12 @@ record ClusterDirectory(Path path) {
                 .toList();
     }
 
-    /// Deletes everything except the lock file, for which another command may be waiting. Deletes
-    /// nothing if a process uses a node's files.
-    void delete() throws IOException {
-        for (LocalNode node : nodesWithFiles()) {
-            NodeSearch.requireUnused(node);
-        }
-        for (String name : PortableFiles.names(path)) {
-            if (!path.resolve(name).equals(lock())) {
-                PortableFiles.deleteTree(path.resolve(name));
-            }
+    /// Writes the settings file of each node of `plan`.
+    void writeSettings(ClusterPlan plan) throws IOException {
+        List<LocalNode> all = nodes(plan);
+        for (LocalNode node : all) {
+            Files.createDirectories(node.folder());
+            DurableFiles.replace(node.settings(), node.yaml(this, all, plan));
         }
     }
 }

@@ -92,7 +92,7 @@ record LocalNode(Path cluster, int index, int port) {
                         .toList();
         Path certificates = directory.certificates();
         return """
-        # written by ./proglog up, which overwrites changes
+        %s
         node-name: %s
         data-dir: %s
         bind-addr: %s
@@ -115,6 +115,7 @@ record LocalNode(Path cluster, int index, int port) {
         %s\
         """
                 .formatted(
+                        ClusterFiles.HEADING,
                         name(),
                         ConfigCommand.quoted(data()),
                         HOST,

@@ -1,5 +1,6 @@
 package proglog.cli;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +47,28 @@ record CommandContext(Map<String, String> environment, Terminal terminal) {
     Path clusterDirectory() {
         return variable(Configuration.CLUSTER_DIR)
                 .map(Path::of)
-                .orElseGet(() -> home().resolve("target").resolve("cluster"))
+                .orElseGet(() -> hasClusterInTarget() ? inTarget() : usualClusterDirectory())
                 .toAbsolutePath()
                 .normalize();
+    }
+
+    /// Where a checkout keeps its cluster: not in `target`, which is the build's.
+    Path usualClusterDirectory() {
+        return home().resolve("local-cluster");
+    }
+
+    /// Whether the local cluster still lies where an earlier version has made it.
+    boolean hasClusterInTarget() {
+        return variable(Configuration.CLUSTER_DIR).isEmpty()
+                && hasPlan(inTarget())
+                && !hasPlan(usualClusterDirectory());
+    }
+
+    private Path inTarget() {
+        return home().resolve("target").resolve("cluster");
+    }
+
+    private static boolean hasPlan(Path cluster) {
+        return Files.exists(cluster.resolve("cluster.properties"));
     }
 }

@@ -23,6 +23,8 @@ public record Repository(Path root) {
                     "mine",
                     "my-proglog",
                     "data",
+                    "local-cluster",
+                    "rescue-cluster",
                     "node_modules");
 
     /// The tree that encloses the working directory.

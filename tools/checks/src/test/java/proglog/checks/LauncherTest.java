@@ -340,9 +340,10 @@ final class LauncherTest {
         }
     }
 
-    @Test
-    void asksTheLocalClusterOnceThereIsOne() throws IOException, InterruptedException {
-        Path cluster = Files.createDirectories(tree.resolve("target/cluster"));
+    @ParameterizedTest
+    @ValueSource(strings = {"local-cluster", "target/cluster"})
+    void asksTheLocalClusterOnceThereIsOne(String place) throws IOException, InterruptedException {
+        Path cluster = Files.createDirectories(tree.resolve(place));
         Files.createFile(cluster.resolve("cluster.properties"));
 
         Outcome outcome = proglog(withJdk(), "produce", "a file");

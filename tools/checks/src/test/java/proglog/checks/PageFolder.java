@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 /// A folder in which the commands of one page run, beside those of other pages.
 final class PageFolder {
 
-    private static final String CLUSTER = "target/cluster"; // as in a reader's checkout
-    private static final String SECOND_CLUSTER = "target/rescue"; // of the guide to backups
+    private static final String CLUSTER = "local-cluster"; // as in a reader's checkout
+    private static final String SECOND_CLUSTER = "rescue-cluster"; // of the guide to backups
     private static final String FLAGS = "tools/launcher/jvm.flags";
     // A launcher works in its own folder, and compares the ages of files there.
     private static final Set<String> COPIED = Set.of("proglog", "learn", "pom.xml", "jvm.flags");
     private static final Set<String> LEFT_OUT =
-            Set.of(".git", "certs", "data", "my-proglog", "target");
+            Set.of(".git", "certs", "data", "my-proglog", "target", CLUSTER, SECOND_CLUSTER);
 
     private PageFolder() {}
 
@@ -115,6 +115,16 @@ final class PageFolder {
                 "PROGLOG_RAFT_PORT", port("8402", ports),
                 "PROGLOG_ADMIN_PORT", port("8403", ports),
                 "JAVA_HOME", System.getProperty("java.home"));
+    }
+
+    /// The same for `page`. The manual starts no server of a chapter, and its second cluster has
+    /// other ports.
+    static Map<String, String> environment(MarkdownFile page, Path folder, int firstPort) {
+        Map<String, String> variables = new HashMap<>(environment(folder, firstPort));
+        if (page.path().startsWith(Repository.enclosing().root().resolve("docs"))) {
+            variables.keySet().removeIf(name -> name.matches("PROGLOG_\\w+_PORT"));
+        }
+        return variables;
     }
 
     /// The ports of three nodes, by those that a page prints. They are as far apart as the printed

@@ -26,7 +26,8 @@ final class PageRun {
             throws IOException, InterruptedException {
         Map<String, Integer> ports = PageFolder.ports(firstPort);
         try (ShellSession session =
-                ShellSession.start(shell, folder, PageFolder.environment(folder, firstPort))) {
+                ShellSession.start(
+                        shell, folder, PageFolder.environment(page, folder, firstPort))) {
             for (Step said : Step.of(page).stream().filter(isRun).toList()) {
                 before.prepare(said);
                 Step step = said.onPorts(ports);

@@ -351,7 +351,7 @@ final class KafkaApplicationsTest {
                 Files.readString(certs.resolve("root-key.pem"))
                         + Files.readString(certs.resolve("root.pem")));
         return Files.readString(Path.of("../../examples/move-from-kafka/mirror.properties"))
-                        .replace("target/cluster/certs/", certs + "/")
+                        .replace("local-cluster/certs/", certs + "/")
                 + "old.bootstrap.servers = %s\nproglog.bootstrap.servers = %s\n"
                         .formatted(kafka, servers);
     }

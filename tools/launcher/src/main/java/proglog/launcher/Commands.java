@@ -110,10 +110,15 @@ record Commands(Machine machine, Checkout checkout) {
                 return true;
             }
         }
-        String cluster = machine.variable("PROGLOG_CLUSTER_DIR").orElse(root() + "/target/cluster");
+        Optional<String> named = machine.variable("PROGLOG_CLUSTER_DIR");
         return machine.variable("PROGLOG_ADDR").orElse("").startsWith("proglog:")
-                || new File(cluster, "cluster.properties").exists()
+                || hasCluster(named.orElse(root() + "/local-cluster"))
+                || (named.isEmpty() && hasCluster(root() + "/target/cluster")) // until it moves
                 || checkout.areBuilt(List.of(CHAPTER_10), Checkout.MAIN);
+    }
+
+    private static boolean hasCluster(String directory) {
+        return new File(directory, "cluster.properties").exists();
     }
 
     // Chapter 10's dump also decompresses the batches of Kafka's producers.
