@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 import proglog.Bytes;
@@ -24,19 +25,21 @@ public final class RecordJson {
     private RecordJson() {}
 
     /// With the key, the headers' values and the value in base64, whatever they are.
-    static Bytes encoded(ShownRecord shown) {
+    static Bytes encoded(ShownRecord shown, OptionalInt partition) {
         Bytes value = shown.record().value();
-        return Bytes.utf8(start(shown, true) + encoded("value", value) + "}");
+        return Bytes.utf8(start(shown, partition, true) + encoded("value", value) + "}");
     }
 
     /// With the value as `text`, or as `base64` if it is not text.
     public static Bytes readable(LogRecord record) {
-        return readable(ShownRecord.of(record));
+        return readable(ShownRecord.of(record), OptionalInt.empty());
     }
 
-    private static Bytes readable(ShownRecord shown) {
+    private static Bytes readable(ShownRecord shown, OptionalInt partition) {
         return Bytes.utf8(
-                start(shown, false) + field(shown.record().value(), "text", "base64") + "}");
+                start(shown, partition, false)
+                        + field(shown.record().value(), "text", "base64")
+                        + "}");
     }
 
     /// The same in pieces, each made when it is asked for: escaped, a value may be six times as
@@ -47,13 +50,19 @@ public final class RecordJson {
 
     /// The same with the `key`, or `keyBase64` if it is not text, and the `headers`.
     public static Iterable<Bytes> readablePieces(ShownRecord shown) {
+        return readablePieces(shown, OptionalInt.empty());
+    }
+
+    /// The same with the `partition` of a topic's record.
+    public static Iterable<Bytes> readablePieces(ShownRecord shown, OptionalInt partition) {
         Bytes value = shown.record().value();
         if (value.length() <= PIECE_BYTES) {
-            return List.of(readable(shown));
+            return List.of(readable(shown, partition));
         }
         boolean isText = split(value, true).stream().allMatch(one -> text(one).isPresent());
         List<Supplier<String>> pieces = new ArrayList<>();
-        pieces.add(() -> start(shown, false) + (isText ? "\"text\":\"" : "\"base64\":\""));
+        pieces.add(
+                () -> start(shown, partition, false) + (isText ? "\"text\":\"" : "\"base64\":\""));
         for (Bytes piece : split(value, isText)) {
             pieces.add(() -> isText ? escaped(piece.toUtf8()) : base64(piece));
         }
@@ -80,8 +89,10 @@ public final class RecordJson {
         return at < value.length() && (value.byteAt(at) & 0xc0) == 0x80;
     }
 
-    private static String start(ShownRecord shown, boolean isEncoded) {
-        StringBuilder json = new StringBuilder("{\"offset\":").append(shown.record().offset());
+    private static String start(ShownRecord shown, OptionalInt partition, boolean isEncoded) {
+        StringBuilder json = new StringBuilder("{");
+        partition.ifPresent(number -> json.append("\"partition\":").append(number).append(','));
+        json.append("\"offset\":").append(shown.record().offset());
         json.append(",\"appendedAt\":\"").append(shown.record().appendedAt()).append("\",");
         shown.key()
                 .ifPresent(key ->

@@ -2,7 +2,6 @@ package proglog.grpc;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.OptionalInt;
 import proglog.Bytes;
 import proglog.LogRecord;
@@ -60,23 +59,14 @@ final class RecordPrinter {
     private void line(ConsumeOptions.Format format, ShownRecord record) throws IOException {
         switch (format) {
             case raw -> put(RecordTemplate.visible(record.record().value()));
-            case json -> putObject(List.of(RecordJson.encoded(record)));
-            case readable -> putObject(RecordJson.readablePieces(record));
+            case json -> put(RecordJson.encoded(record, partition));
+            case readable -> {
+                for (Bytes piece : RecordJson.readablePieces(record, partition)) {
+                    put(piece);
+                }
+            }
         }
         put(LINE_FEED);
-    }
-
-    // The partition becomes the object's first field.
-    private void putObject(Iterable<Bytes> pieces) throws IOException {
-        int skipped = 0;
-        if (partition.isPresent()) {
-            put(Bytes.utf8("{\"partition\":" + partition.getAsInt() + ","));
-            skipped = "{".length();
-        }
-        for (Bytes piece : pieces) {
-            put(piece.slice(skipped, piece.length() - skipped));
-            skipped = 0;
-        }
     }
 
     private void put(Bytes text) throws IOException {
