@@ -24,8 +24,13 @@ record AppendRoute(CommitLog log) {
     /// @param micros duration of the append
     private record Appended(long first, long next, long micros) {}
 
-    /// `{"value":"<text>","copies":<n>}`: appends `n` copies of the text in one batch.
+    /// `{"value":"<text>","copies":<n>}`: appends `n` copies of the text in one batch, once for
+    /// each [AppendId].
     Response append(Request request) {
+        return LogResponses.explained(this::appendForm).handle(request);
+    }
+
+    private Response appendForm(Request request) {
         if (!ConsoleJson.isSentBy(request)) {
             return ConsoleJson.unsupportedType();
         }
@@ -42,7 +47,10 @@ record AppendRoute(CommitLog log) {
                     "value must be a string, and copies a number from 1 to %s"
                             .formatted(MAX_COPIES));
         }
-        Batch batch = Batch.of(Collections.nCopies(copies, Bytes.utf8(value.asString())));
+        Batch batch =
+                new Batch(
+                        Collections.nCopies(copies, Bytes.utf8(value.asString())),
+                        AppendId.of(request));
         try {
             return LogResponses.json(() -> append(batch));
         } catch (IllegalArgumentException rejected) {

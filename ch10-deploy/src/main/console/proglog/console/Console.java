@@ -15,7 +15,6 @@ import proglog.consensus.Consensus;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
 import proglog.grpc.Parts;
-import proglog.grpc.ShownRecord;
 import proglog.http.Handler;
 import proglog.named.NamedLogs;
 import proglog.observability.AdminServer;
@@ -116,10 +115,7 @@ public final class Console implements AutoCloseable {
                             broadcaster.wakeUp();
                         }),
                 Consensus.Registration::close);
-        Map<String, Handler> data =
-                new HashMap<>(
-                        new RecordRoutes(records, ShownRecord::of, permits, RecordOutcomes.NONE)
-                                .byName());
+        Map<String, Handler> data = new HashMap<>(new RecordRoutes(records, permits).byName());
         data.put("events", new EventStream(broadcaster));
         data.put(
                 "positions",

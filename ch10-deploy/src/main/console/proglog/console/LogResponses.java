@@ -53,8 +53,7 @@ final class LogResponses {
                         Response.error(404, String.valueOf(out.getMessage()));
                 case LogUnavailableException busy when ReadPermits.BUSY.equals(busy.getMessage()) ->
                         Response.error(503, ReadPermits.BUSY);
-                case LogUnavailableException _ ->
-                        Response.error(503, "the log is unavailable; nothing was appended");
+                case LogUnavailableException _ -> Response.error(503, "the log is unavailable");
                 case OutcomeUnknownException _ ->
                         Response.error(504, "it is not known whether the record was appended");
                 case CorruptLogException _ -> Response.error(500, "the log is corrupt");

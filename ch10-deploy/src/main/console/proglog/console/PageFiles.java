@@ -17,9 +17,11 @@ final class PageFiles {
     private static final String PAGE = "console.html";
     private static final List<String> SCRIPTS =
             List.of(
+                    "append",
                     "browse",
                     "console",
                     "consumers",
+                    "download",
                     "forms",
                     "groups",
                     "layout",

@@ -5,6 +5,7 @@ import io.grpc.Channel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -16,6 +17,8 @@ import proglog.loadbalance.ConsumerOffsets;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.named.NamedLogs;
+import proglog.named.PartitionFigures;
+import proglog.named.Topics;
 import proglog.observability.AdminServer;
 import proglog.security.Authorizer;
 
@@ -27,13 +30,15 @@ record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /// @param leader empty while there is none
+    /// @param isReported whether a replica has reported the offsets and the size, else they are 0
     private record Log(
             String name,
             String leader,
             @JsonProperty("copies") List<ReplicaView> replicas,
             long first,
             long next,
-            long bytes) {}
+            long bytes,
+            boolean isReported) {}
 
     /// @param isKnown false while the cluster has no majority to ask; the logs may be stale then
     private record Logs(boolean isKnown, List<Log> logs) {}
@@ -75,7 +80,8 @@ record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
                 ReplicaView.of(log),
                 log.getFirst(),
                 log.getNext(),
-                log.getBytes());
+                log.getBytes(),
+                PartitionFigures.offsets(log).isPresent());
     }
 
     // A RemoteLog holds nothing but its open calls, and a download goes on after this method.
@@ -97,10 +103,20 @@ record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
         return name.equals("positions")
                 ? new PositionsRoute(_ -> new ConsumerOffsets(replica.get()).all(), log, outcomes)
                         .read(request)
-                : new RecordRoutes(log, NamedLogs::opened, permits, outcomes)
+                : new RecordRoutes(log, NamedLogs::opened, permits, outcomes, number(parts[0]))
                         .byName()
                         .getOrDefault(
                                 name, _ -> Response.error(404, "there is nothing at this path"))
                         .handle(request);
+    }
+
+    // `orders` is partition 0 of its topic, and `orders:1` the next. An internal log has no number.
+    private static OptionalInt number(String name) {
+        String topic = Topics.ofLog(name);
+        if (!Topics.isName(topic)) {
+            return OptionalInt.empty();
+        }
+        return OptionalInt.of(
+                name.equals(topic) ? 0 : Integer.parseInt(name.substring(topic.length() + 1)));
     }
 }

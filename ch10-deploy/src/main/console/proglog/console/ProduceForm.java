@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import proglog.Bytes;
+import proglog.ProducerSequence;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Topic;
 import tools.jackson.databind.JsonNode;
@@ -23,7 +24,9 @@ record ProduceForm(int partition, Message message) {
     private static final Set<String> FIELDS = Set.of("key", "value", "headers", "partition");
 
     /// Reads `body` for a topic with so many `partitions`, or throws an `IllegalArgumentException`.
-    static ProduceForm parse(Bytes body, int partitions) {
+    ///
+    /// @param sequence the request's [AppendId]
+    static ProduceForm parse(Bytes body, int partitions, ProducerSequence sequence) {
         JsonNode form =
                 ConsoleJson.object(body)
                         .filter(json -> FIELDS.containsAll(json.propertyNames()))
@@ -41,8 +44,15 @@ record ProduceForm(int partition, Message message) {
                         ? TopicQuery.partition(form.path("partition").toString(), partitions)
                         : message.key()
                                 .map(key -> Topic.partitionOf(key, partitions))
-                                .orElseGet(() -> ThreadLocalRandom.current().nextInt(partitions));
+                                .orElseGet(() -> anyPartition(partitions, sequence));
         return new ProduceForm(partition, message);
+    }
+
+    // Only the partition that has stored a batch recognizes its retry.
+    private static int anyPartition(int partitions, ProducerSequence sequence) {
+        return sequence.isNone()
+                ? ThreadLocalRandom.current().nextInt(partitions)
+                : Math.floorMod(sequence.producer(), partitions);
     }
 
     private static List<Map.Entry<String, Bytes>> headers(JsonNode given) {
@@ -72,9 +82,13 @@ record ProduceForm(int partition, Message message) {
             throw new IllegalArgumentException(
                     what + " must be a string, null, or {\"hex\":\"00ff\"}");
         }
+        return hex(given.path("hex").asString(), what);
+    }
+
+    /// The bytes that a user has typed in hexadecimal as `what`, or an `IllegalArgumentException`.
+    static Bytes hex(String digits, String what) {
         try {
-            return Bytes.wrap(
-                    HexFormat.of().parseHex(given.path("hex").asString().replaceAll("\\s", "")));
+            return Bytes.wrap(HexFormat.of().parseHex(digits.replaceAll("\\s", "")));
         } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(
                     what + " must be pairs of hexadecimal digits, such as 00 ff", invalid);

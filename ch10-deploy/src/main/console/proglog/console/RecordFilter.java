@@ -5,16 +5,17 @@ import java.util.Map;
 import proglog.Bytes;
 import proglog.grpc.ShownRecord;
 
-/// The texts that a record must contain. An empty text matches every record. Immutable.
+/// The key that a record must have, and the texts that it must contain. An empty text matches every
+/// record. Immutable.
 ///
 /// @param header a part of a header's name or value, or `name=part of the value`
-record RecordFilter(Bytes key, Bytes value, String header) {
+record RecordFilter(KeyFilter key, Bytes value, String header) {
 
     static RecordFilter of(Map<String, List<String>> query) {
         return new RecordFilter(
-                Bytes.utf8(RecordQuery.one(query, "key", "")),
-                Bytes.utf8(RecordQuery.one(query, "value", "")),
-                RecordQuery.one(query, "header", ""));
+                KeyFilter.of(query),
+                Bytes.utf8(RecordQuery.verbatim(query, "value")),
+                RecordQuery.verbatim(query, "header"));
     }
 
     boolean isEmpty() {
@@ -22,7 +23,7 @@ record RecordFilter(Bytes key, Bytes value, String header) {
     }
 
     boolean matches(ShownRecord record) {
-        return RecordSearch.contains(record.key().orElse(Bytes.NULL), key)
+        return key.matches(record.key())
                 && RecordSearch.contains(record.record().value(), value)
                 && (header.isEmpty() || record.headers().stream().anyMatch(this::matchesHeader));
     }

@@ -24,6 +24,9 @@ record RecordOutcomes(Optional<Supplier<Channel>> replica) {
 
     static final RecordOutcomes NONE = new RecordOutcomes(Optional.empty());
 
+    /// The outcome of a record whose replica does not respond.
+    static final String UNKNOWN = "unknown";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     static RecordOutcomes of(Supplier<Channel> replica) {
@@ -40,7 +43,7 @@ record RecordOutcomes(Optional<Supplier<Channel>> replica) {
                             found.getAbortedList().forEach(one -> outcomes.put(one, "aborted"));
                             found.getUndecidedList().forEach(one -> outcomes.put(one, "undecided"));
                         },
-                        () -> offsets.forEach(one -> outcomes.put(one, "unknown")));
+                        () -> offsets.forEach(one -> outcomes.put(one, UNKNOWN)));
         return outcomes;
     }
 

@@ -27,7 +27,7 @@ record RecordQuery(
         return new RecordQuery(
                 one(query, "from", ""),
                 one(query, "before", "next"),
-                Bytes.utf8(one(query, "contains", "")),
+                Bytes.utf8(verbatim(query, "contains")),
                 count(one(query, "count", "")),
                 isFresh(one(query, "fresh", "false")),
                 zone(one(query, "zone", "")));
@@ -35,12 +35,17 @@ record RecordQuery(
 
     /// The parameter `name`, or `fallback` if it is absent or blank.
     static String one(Map<String, List<String>> query, String name, String fallback) {
-        List<String> given = query.getOrDefault(name, List.of(fallback));
+        String text = verbatim(query, name);
+        return text.isBlank() ? fallback : text;
+    }
+
+    /// The parameter `name` with all its spaces; empty if it is absent.
+    static String verbatim(Map<String, List<String>> query, String name) {
+        List<String> given = query.getOrDefault(name, List.of(""));
         if (given.size() > 1) {
             throw new IllegalArgumentException(name + " is given more than once");
         }
-        String text = given.getFirst().strip();
-        return text.isEmpty() ? fallback : given.getFirst();
+        return given.getFirst();
     }
 
     private static boolean isFresh(String text) {

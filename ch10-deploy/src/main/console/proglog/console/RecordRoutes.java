@@ -3,6 +3,7 @@ package proglog.console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -30,6 +31,7 @@ final class RecordRoutes {
     private final Function<LogRecord, ShownRecord> shown;
     private final ReadPermits permits;
     private final RecordOutcomes outcomes;
+    private final OptionalInt partition;
 
     /// @param first the lowest readable offset
     /// @param next one past the highest readable offset
@@ -38,11 +40,19 @@ final class RecordRoutes {
     /// @param until where the query ends: it has more to look at if this is above `end`
     private record Page(long first, long next, List<RecordView> records, long end, long until) {}
 
+    /// The routes of the default log.
+    RecordRoutes(CommitLog log, ReadPermits permits) {
+        this(log, ShownRecord::of, permits, RecordOutcomes.NONE, OptionalInt.empty());
+    }
+
+    /// @param partition the number of `log` in its topic
     RecordRoutes(
             CommitLog log,
             Function<LogRecord, ShownRecord> shown,
             ReadPermits permits,
-            RecordOutcomes outcomes) {
+            RecordOutcomes outcomes,
+            OptionalInt partition) {
+        this.partition = partition;
         this.log = log;
         this.search = new RecordSearch(log, shown);
         this.shown = shown;
@@ -136,21 +146,31 @@ final class RecordRoutes {
     }
 
     /// `/console/download?offset=<n>&offset=<n>…`: these records as `proglog consume --output
-    /// readable` prints them.
+    /// readable` prints them. Like that command, it leaves out those that are not committed.
     Response download(Request request) {
         List<Long> offsets = offsets(request);
         return offsets.isEmpty()
                 ? Response.error(400, "offset must be the offset of a record")
-                : LogResponses.respond(() ->
-                        new RecordFile(log, permits, offsets, record -> line(shown.apply(record)))
-                                .response("application/x-ndjson", "records.jsonl"));
+                : LogResponses.respond(() -> download(offsets));
     }
 
-    private static Iterable<Bytes> line(ShownRecord record) {
+    private Response download(List<Long> offsets) {
+        Map<Long, String> uncommitted = outcomes.at(offsets);
+        if (uncommitted.containsValue(RecordOutcomes.UNKNOWN)) {
+            return Response.error(
+                    503, "the replica did not say which records are committed; try again");
+        }
+        List<Long> committed =
+                offsets.stream().filter(offset -> !uncommitted.containsKey(offset)).toList();
+        return new RecordFile(log, permits, committed, this::line)
+                .response("application/x-ndjson", "records.jsonl");
+    }
+
+    private Iterable<Bytes> line(LogRecord record) {
+        Iterable<Bytes> pieces = RecordJson.readablePieces(shown.apply(record), partition);
         return () ->
                 Stream.concat(
-                                StreamSupport.stream(
-                                        RecordJson.readablePieces(record).spliterator(), false),
+                                StreamSupport.stream(pieces.spliterator(), false),
                                 Stream.of(LINE_FEED))
                         .iterator();
     }

@@ -3,6 +3,7 @@ package proglog.console;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import proglog.Bytes;
 import proglog.LogRecord;
@@ -19,7 +20,10 @@ import proglog.grpc.ShownRecord;
 /// @param isCut whether the value is longer
 /// @param isNull whether the value is null and not empty; absent otherwise
 /// @param key the start of its key, in the same way; absent if it has none
-/// @param headers the first ones, each as `name: value` or `name (null)`; absent if it has none
+/// @param isKeyBinary whether `key` is hexadecimal; absent otherwise
+/// @param headers the first ones, each as `name: value`, `name (binary): 00 ff` or `name (null)`;
+///   absent if it has none
+/// @param moreHeaders how many headers are left out; absent if none is
 /// @param outcome as in [RecordOutcomes#at]; absent if it is committed
 record RecordView(
         long offset,
@@ -30,7 +34,9 @@ record RecordView(
         boolean isCut,
         @JsonInclude(Include.NON_DEFAULT) boolean isNull,
         @JsonInclude(Include.NON_ABSENT) Optional<String> key,
+        @JsonInclude(Include.NON_DEFAULT) boolean isKeyBinary,
         @JsonInclude(Include.NON_EMPTY) List<String> headers,
+        @JsonInclude(Include.NON_DEFAULT) int moreHeaders,
         @JsonInclude(Include.NON_EMPTY) String outcome) {
 
     private static final int MAX_HEADERS = 20;
@@ -49,19 +55,38 @@ record RecordView(
                 value.isCut(),
                 record.value().isNull(),
                 whole.key().map(RecordView::brief),
-                whole.headers().stream()
-                        .limit(MAX_HEADERS)
-                        .map(one ->
-                                brief(Bytes.utf8(one.getKey()))
-                                        + (one.getValue().isNull()
-                                                ? " (null)"
-                                                : ": " + brief(one.getValue())))
-                        .toList(),
+                whole.key().filter(RecordView::isBinary).isPresent(),
+                whole.headers().stream().limit(MAX_HEADERS).map(RecordView::header).toList(),
+                Math.max(0, whole.headers().size() - MAX_HEADERS),
                 "");
     }
 
     RecordView with(String found) {
-        return new RecordView(offset, at, bytes, value, isText, isCut, isNull, key, headers, found);
+        return new RecordView(
+                offset,
+                at,
+                bytes,
+                value,
+                isText,
+                isCut,
+                isNull,
+                key,
+                isKeyBinary,
+                headers,
+                moreHeaders,
+                found);
+    }
+
+    private static String header(Map.Entry<String, Bytes> header) {
+        String name = brief(Bytes.utf8(header.getKey()));
+        Bytes value = header.getValue();
+        return value.isNull()
+                ? name + " (null)"
+                : name + (isBinary(value) ? " (binary): " : ": ") + brief(value);
+    }
+
+    private static boolean isBinary(Bytes bytes) {
+        return Field.of(bytes, MAX_KEY_BYTES).kind().equals("binary");
     }
 
     private static String brief(Bytes bytes) {

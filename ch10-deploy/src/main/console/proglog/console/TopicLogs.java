@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -91,24 +92,28 @@ record TopicLogs(NamedLogs logs, List<String> names) {
     /// The logs of `partitions` with all acknowledged records, or, where no leader confirms that
     /// within a second, with the records that the replica has. A confirmation wakes an idle
     /// partition, so a search of very many asks for none.
-    Map<Integer, Optional<CommitLog>> readers(List<Integer> partitions) {
+    ///
+    /// @param onUnconfirmed gets each partition whose confirmation has failed, on any thread
+    Map<Integer, Optional<CommitLog>> readers(List<Integer> partitions, IntConsumer onUnconfirmed) {
         if (partitions.size() > MAX_CONFIRMED) {
             return each(partitions, this::reader);
         }
         Deadline deadline = Deadline.after(CATCH_UP);
-        return each(partitions, partition -> caughtUp(reader(partition), deadline));
+        return each(partitions, partition -> caughtUp(partition, deadline, onUnconfirmed));
     }
 
     /// Reads one record, also if it was acknowledged just now.
     LogRecord read(int partition, long offset) {
-        return caughtUp(reader(partition), Deadline.after(CATCH_UP)).read(offset);
+        return caughtUp(partition, Deadline.after(CATCH_UP), _ -> {}).read(offset);
     }
 
-    private static CommitLog caughtUp(CommitLog log, Deadline deadline) {
+    private CommitLog caughtUp(int partition, Deadline deadline, IntConsumer onUnconfirmed) {
+        CommitLog log = reader(partition);
         try {
             var _ = Partition.confirmedOffsets(log, deadline);
         } catch (LogUnavailableException _) {
             var _ = log.offsets(); // fails if the replica itself does not respond
+            onUnconfirmed.accept(partition);
         }
         return log;
     }

@@ -13,7 +13,8 @@ import proglog.loadbalance.ConsumerOffsets;
 ///
 /// @param consumers those that lag most
 /// @param isPartial whether a partition could not be read
-record TopicPositions(List<Total> consumers, boolean isPartial) {
+/// @param count the number of all consumers
+record TopicPositions(List<Total> consumers, boolean isPartial, int count) {
 
     private static final String GROUP_PREFIX = "group:"; // consumer groups have a view of their own
     private static final int MAX_SHOWN = 100;
@@ -38,7 +39,8 @@ record TopicPositions(List<Total> consumers, boolean isPartial) {
                         .sorted(Comparator.comparingLong(Total::lag).reversed())
                         .limit(MAX_SHOWN)
                         .toList(),
-                all.contains(Optional.empty()));
+                all.contains(Optional.empty()),
+                totals.size());
     }
 
     private static List<Total> read(TopicLogs topic, int partition) {

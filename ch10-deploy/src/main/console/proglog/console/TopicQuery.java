@@ -1,6 +1,9 @@
 package proglog.console;
 
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,11 +14,14 @@ import proglog.grpc.WholeNumbers;
 /// The records of a topic that a page asks for. Immutable.
 ///
 /// @param partition empty for all partitions
+/// @param before the given offset, or the given time in a form that depends on no clock or zone;
+///   empty without either
 /// @param beforeOffset only records below this offset count
 /// @param cursor only records before this cursor count
 /// @param count how many records at most
 record TopicQuery(
         Optional<Integer> partition,
+        String before,
         long beforeOffset,
         Optional<TopicCursor> cursor,
         RecordFilter filter,
@@ -35,15 +41,25 @@ record TopicQuery(
                     "each partition has its own offsets; choose a partition, or give a time");
         }
         ZoneId zone = RecordQuery.zone(RecordQuery.one(query, "zone", ""));
-        Optional<TopicCursor> time =
-                before.filter(_ -> offset.isEmpty())
-                        .map(text -> new TopicCursor(PastTime.parse(text, zone), -1, 0));
+        Optional<OffsetDateTime> time =
+                before.filter(_ -> offset.isEmpty()).map(text -> time(text, zone));
         return new TopicQuery(
                 partition,
+                time.map(OffsetDateTime::toString).or(() -> offset).orElse(""),
                 offset.map(WholeNumbers::ungrouped).map(Long::valueOf).orElse(Long.MAX_VALUE),
-                given(query, "cursor").map(TopicCursor::parse).or(() -> time),
+                given(query, "cursor")
+                        .map(TopicCursor::parse)
+                        .or(() -> time.map(at -> new TopicCursor(at.toInstant(), -1, 0))),
                 RecordFilter.of(query),
                 number("count", RecordQuery.one(query, "count", "50"), 1, MAX_COUNT));
+    }
+
+    // A time such as 10m comes with the clock's nanoseconds, which nobody wants to read in a URL.
+    private static OffsetDateTime time(String text, ZoneId zone) {
+        Instant time = PastTime.parse(text, zone);
+        boolean namesMicros = text.matches(".*[.,]\\d{4}.*");
+        return OffsetDateTime.ofInstant(
+                namesMicros ? time : time.truncatedTo(ChronoUnit.MILLIS), zone);
     }
 
     /// The partition that `text` names, or an `IllegalArgumentException`.

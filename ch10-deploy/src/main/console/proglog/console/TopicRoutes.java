@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import proglog.Batch;
 import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.LogRecord;
 import proglog.OffsetOutOfRangeException;
+import proglog.ProducerSequence;
 import proglog.grpc.RemoteLog;
+import proglog.grpc.ShownRecord;
 import proglog.http.Filter;
 import proglog.http.Request;
 import proglog.http.Response;
@@ -26,7 +30,7 @@ import proglog.security.Authorizer;
 /// |---|---|
 /// | `/console/topics` | the topics that the caller may see, and their [ReplicaCensus] |
 /// | `/console/topics/NAME` | the partitions and settings of a topic |
-/// | `…/records` | GET searches by a [TopicQuery], POST produces a [ProduceForm] |
+/// | `…/records` | GET searches by a [TopicQuery], POST produces a [ProduceForm], once for each [AppendId] |
 /// | `…/record?partition=P&offset=N` | one record |
 /// | `…/positions` | [TopicPositions] |
 record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
@@ -54,7 +58,20 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
             List<SettingView> settings) {}
 
     /// @param timestamp as Kafka's consumers see it, in milliseconds since 1970
-    private record Detailed(TopicRecord record, long timestamp) {}
+    /// @param sameKey the parameters of a search for its key; none if the key is null
+    private record Detailed(TopicRecord record, long timestamp, Map<String, String> sameKey) {}
+
+    /// A [TopicSearch.Page] with the outcomes of its records.
+    ///
+    /// @param unconfirmed the partitions whose newest records may be missing
+    /// @param before as in [TopicQuery], for the page's URL
+    private record Searched(
+            List<TopicRecord> records,
+            String cursor,
+            long reached,
+            List<Integer> unavailable,
+            Set<Integer> unconfirmed,
+            String before) {}
 
     private record Produced(int partition, long offset) {}
 
@@ -136,13 +153,17 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     private Response search(TopicLogs topic, TopicQuery query) {
         try (ReadPermits.Permit _ = permits.acquire()) {
             List<Integer> partitions = query.partition().map(List::of).orElseGet(topic::numbers);
-            var page = new TopicSearch(query).find(topic.readers(partitions), SEARCH_TIME);
+            Set<Integer> unconfirmed = new ConcurrentSkipListSet<>();
+            var readers = topic.readers(partitions, unconfirmed::add);
+            var page = new TopicSearch(query).find(readers, SEARCH_TIME);
             return ConsoleJson.response(
-                    new TopicSearch.Page(
+                    new Searched(
                             topic.marked(page.records()),
                             page.cursor(),
                             page.reached(),
-                            page.unavailable()));
+                            page.unavailable(),
+                            unconfirmed,
+                            query.before()));
         }
     }
 
@@ -155,9 +176,13 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
         }
         try (ReadPermits.Permit _ = permits.acquire()) {
             LogRecord found = topic.read(partition, Long.parseLong(offset));
-            TopicRecord record = TopicRecord.detailed(partition, NamedLogs.opened(found));
+            ShownRecord opened = NamedLogs.opened(found);
+            TopicRecord record = TopicRecord.detailed(partition, opened);
             return ConsoleJson.response(
-                    new Detailed(topic.marked(List.of(record)).getFirst(), timestamp(found)));
+                    new Detailed(
+                            topic.marked(List.of(record)).getFirst(),
+                            timestamp(found),
+                            opened.key().map(KeyFilter::parametersFor).orElse(Map.of())));
         } catch (OffsetOutOfRangeException outside) {
             return Response.error(
                     404,
@@ -185,10 +210,11 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
         if (!ConsoleJson.isSentBy(request)) {
             return ConsoleJson.unsupportedType();
         }
-        ProduceForm form = ProduceForm.parse(request.body(), topic.names().size());
+        ProducerSequence sequence = AppendId.of(request);
+        ProduceForm form = ProduceForm.parse(request.body(), topic.names().size(), sequence);
         return LogResponses.json(() -> {
             try (CommitLog log = new RemoteLog(topic.channel(form.partition()))) {
-                Batch batch = Batch.of(form.message().toEnvelope());
+                Batch batch = new Batch(List.of(form.message().toEnvelope()), sequence);
                 return new Produced(
                         form.partition(), log.append(batch, Deadline.after(TIMEOUT)).first());
             }

@@ -1,7 +1,8 @@
 // The records of a topic, newest first, and one record in full.
-import { ask, dayAndClock, make, report, save, size, text, whole } from './page.js';
-import { badge, box, button, changed, choice, counted, element, figures, get, go, heading, labelled, link, partitionChoice, repeat, url } from './view.js';
+import { ask, dayAndClock, make, report, save, size, text, whole, zone } from './page.js';
+import { badge, box, button, changed, choice, counted, element, figures, get, go, heading, labelled, link, partitionChoice, place, remember, repeat, url } from './view.js';
 import { grid, numbers } from './table.js';
+import { download } from './download.js';
 import { layOut } from './layout.js';
 import { isHeld } from './records.js';
 import { mark } from './transactions.js';
@@ -9,16 +10,18 @@ import { mark } from './transactions.js';
 /** @typedef {import('./view.js').View} View */
 /** @typedef {{kind: 'null' | 'text' | 'binary', text: string, bytes: number, isCut: boolean}} Field */
 /** @typedef {{partition: number, offset: number, at: number, key: Field, value: Field, headers: {name: Field, value: Field}[], headerCount: number, outcome?: string}} TopicRecord */
-/** @typedef {{records: TopicRecord[], cursor: string, reached: number, unavailable: number[]}} Page */
+/** @typedef {{records: TopicRecord[], cursor: string, reached: number, unavailable: number[], unconfirmed: number[], before: string}} Page */
 
 const COUNT = '50'; // records on a page, unless the URL says otherwise
 const MAX_REQUESTS = 30; // of one search, until the user asks for more
+const NAMED_PARTITIONS = 20; // in a notice
+const KEY_MATCHES = [['', 'contains'], ['text', 'is'], ['hex', 'is, in hex'], ['sha256', 'has SHA-256']];
 
 /** @type {(topic: string) => string} */
 export const topicPath = (topic) => `/console/topics/${encodeURIComponent(topic)}`;
 
 /** @type {(topic: string, record: TopicRecord, route: string) => string} */
-const filePath = (topic, { partition, offset }, route) => `/console/logs/${topic}${partition ? ':' + partition : ''}/${route}?offset=${offset}`;
+const logPath = (topic, { partition }, route) => `/console/logs/${topic}${partition ? ':' + partition : ''}/${route}`;
 
 /** @type {(millis: number) => string} */
 const exactTime = (millis) => `${dayAndClock(millis)}.${String(((millis % 1000) + 1000) % 1000).padStart(3, '0')}`;
@@ -33,6 +36,13 @@ function shown({ kind, text, bytes, isCut }) {
 /** @type {(record: TopicRecord) => HTMLElement} */
 const shownValue = ({ key, value }) => (value.kind === 'null' && key.kind !== 'null' ? badge('null (tombstone)', 'warn') : shown(value));
 
+/** The badge comes first, because the column may be too narrow for the rest. @type {(record: TopicRecord) => HTMLElement} */
+function shownHeaders({ headers, headerCount }) {
+  const all = headers.flatMap(({ name, value }, i) => [i ? ', ' : '', shown(name), '=', shown(value)]);
+  const more = headerCount - headers.length;
+  return element('span', {}, ...(more ? [badge(counted(headerCount, 'header')), ' ', ...all, ` and ${whole.format(more)} more`] : all));
+}
+
 /** @type {(topic: string) => import('./table.js').Column[]} */
 const columns = (topic) => [
   { name: 'appended', cell: (one) => exactTime(one.at), className: 'quiet' },
@@ -40,25 +50,28 @@ const columns = (topic) => [
   numbers('offset', 'offset', (one) => link(url(['topics', topic, 'records', one.partition, one.offset]), whole.format(one.offset))),
   { name: 'key', cell: (one) => shown(one.key) },
   { name: 'value', cell: (one) => element('span', {}, ...mark(one), shownValue(one)) },
-  { name: 'headers', cell: (one) => element('span', {}, ...one.headers.flatMap(({ name, value }, i) => [i ? ', ' : '', shown(name), '=', shown(value)])) },
+  { name: 'headers', cell: shownHeaders },
   numbers('size', 'bytes', (one) => size(one.key.bytes + one.value.bytes)),
 ];
 
 let focused = ''; // the field that started the search; it gets the focus again in the new view
 
-/** @type {(view: View, partitions: number) => void} */
+/** @type {(view: View, partitions: number) => HTMLFormElement} */
 function addSearchForm({ root, query }, partitions) {
   /** @type {(name: string, placeholder: string) => HTMLElement} */
-  const input = (name, placeholder) => element('input', { name, placeholder, value: query.get(name) ?? '', maxLength: 250 });
+  const input = (name, placeholder) => element('input', { name, placeholder, value: query.get(name) ?? '' });
+  const count = query.get('count') ?? COUNT;
+  const counts = [...new Set(['20', COUNT, '100', count])].map((one) => [one === COUNT ? '' : one, one]);
   const form = element(
     'form',
     { id: 'search', role: 'search', autocomplete: 'off' },
-    labelled('Key contains', input('key', 'any key')),
+    labelled('Key', choice('match', KEY_MATCHES, query.get('match'))),
+    element('label', {}, Object.assign(input('key', query.has('match') ? 'the empty key' : 'any key'), { ariaLabel: 'Key to search for' })),
     labelled('Value contains', input('value', 'any value')),
     labelled('Header contains', input('header', 'text, or name=text')),
     labelled('Before', input('before', '10m, 08:30, offset')),
     labelled('Partition', partitionChoice(partitions, 'all', query.get('partition'))),
-    labelled('Page size', choice('count', [['20', '20'], ['', COUNT], ['100', '100']], query.get('count') ?? '')),
+    labelled('Page size', choice('count', counts, count === COUNT ? '' : count)),
     element('button', { className: 'go', name: 'search' }, 'Search'),
   );
   form.onsubmit = (event) => {
@@ -67,9 +80,17 @@ function addSearchForm({ root, query }, partitions) {
     go(changed({ ...Object.fromEntries(new FormData(form)), cursor: '' }));
   };
   for (const select of form.querySelectorAll('select')) select.onchange = () => form.requestSubmit();
+  form.elements.match.onchange = () => (form.elements.key.placeholder = form.elements.match.value ? 'the empty key' : 'any key');
   root.append(form);
   form.elements.namedItem(focused)?.focus();
   focused = '';
+  return form;
+}
+
+/** A sentence that ends with `partitions`; none without them. @type {(words: string, partitions: Set<number>) => string[]} */
+function naming(words, partitions) {
+  const more = partitions.size > NAMED_PARTITIONS ? ` and ${whole.format(partitions.size - NAMED_PARTITIONS)} more` : '';
+  return partitions.size ? [`${words}: ${[...partitions].slice(0, NAMED_PARTITIONS).join(', ')}${more}.`] : [];
 }
 
 /** @type {(page: Page, count: number) => string} */
@@ -90,49 +111,65 @@ export function recordsTab(view, topic) {
   const older = [link('', 'Older', 'small older'), link('', 'Older', 'small older')];
   const live = element('input', { type: 'checkbox', name: 'live', checked: isLive, onchange: () => go(changed({ live: isLive ? '' : 1, cursor: '' })) });
   const stop = button('Stop', () => (requestsLeft = 0));
-  const download = button('Download', () => report(status, saveAll));
+  const saved = element('output', { id: 'saved' });
+  const saveButton = Object.assign(button('Download', (event) => event.detail > 1 || savePage()), { id: 'save-page' });
   const newest = query.has('cursor') ? link(changed({ cursor: '' }), 'Newest', 'small') : button('Refresh', () => go(location.hash));
   let requestsLeft = 0;
   /** @type {TopicRecord[]} */
   let records = [];
+  let gaps = []; // a sentence for each reason why the page is not all that matches
 
   /** The node searches for about a second in each request. @returns {Promise<string>} */
   async function search() {
-    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-    const unavailable = new Set();
+    const [unavailable, unconfirmed] = [new Set(), new Set()];
     let page = { records: [], cursor: query.get('cursor') ?? '' };
     requestsLeft = isLive ? 1 : MAX_REQUESTS;
     do {
       const parameters = new URLSearchParams({ ...Object.fromEntries(query), zone, cursor: page.cursor, count: count - page.records.length });
       const more = await get(`${topicPath(topic.name)}/records?${parameters}`, signal).finally(() => (stop.hidden = true));
       page = { ...more, records: [...page.records, ...more.records] };
+      pin(more.before);
       more.unavailable.forEach((one) => unavailable.add(one));
+      more.unconfirmed?.forEach((one) => unconfirmed.add(one));
       records = page.records;
       fill(records);
       text(status, outcome(page, count));
-      text(notice, unavailable.size ? `Records may be missing, because these partitions could not be read: ${[...unavailable].slice(0, 20).join(', ')}${unavailable.size > 20 ? ` and ${unavailable.size - 20} more` : ''}.` : '');
+      const missing = [
+        ...naming('Records may be missing, because these partitions could not be read', unavailable),
+        ...naming('The newest records may be missing, because no leader responded for these partitions', unconfirmed),
+      ];
+      text(notice, missing.join(' '));
+      gaps = [...(page.cursor || query.has('cursor') ? ['The file has only this page of the list; proglog consume reads a whole topic.'] : []), ...missing];
       stop.hidden = !page.cursor || records.length >= count || --requestsLeft <= 0;
     } while (!stop.hidden);
     for (const one of older) Object.assign(one, { hidden: !page.cursor, href: changed({ cursor: page.cursor, live: '' }) });
-    download.hidden = records.length === 0;
+    saveButton.hidden = records.length === 0;
     return outcome(page, count);
   }
 
-  /** Saves the oldest record first, so that the file can be produced again. @returns {Promise<string>} */
-  async function saveAll() {
-    const parts = [];
-    for (const one of records.toReversed()) parts.push(await (await ask(filePath(topic.name, one, 'download'), { signal })).blob());
-    save(`${topic.name}.jsonl`, parts);
-    return `Saved ${counted(parts.length, 'record')}.`;
+  /** Replaces a time such as 10m or 08:30 by the node's reading of it, which means the same later and elsewhere. @param {string} before */
+  function pin(before) {
+    const typed = query.get('before');
+    if (!before || before === typed || place().query.get('before') !== typed) return;
+    query.set('before', before);
+    remember({ before });
+    if (form.elements.before.value === typed) form.elements.before.value = before;
+    if (query.has('cursor')) newest.href = changed({ cursor: '' });
   }
 
-  for (const one of [stop, download, ...older]) one.hidden = true;
+  /** Saves the oldest record first, so that the file can be produced again. @returns {Promise<void>} */
+  function savePage() {
+    const listed = records.toReversed().map((one) => ({ path: logPath(topic.name, one, 'download'), offset: one.offset }));
+    return download(saved, { name: `${topic.name}.jsonl`, records: listed, gaps }, signal);
+  }
+
+  for (const one of [stop, saveButton, ...older]) one.hidden = true;
   frame.onclick = (event) => {
     if (!event.target.closest('a') && getSelection().isCollapsed) event.target.closest('tr')?.querySelector('a')?.click();
   };
   const card = view.root.appendChild(make('section', 'card'));
-  addSearchForm({ ...view, root: card }, topic.partitions);
-  card.append(box('tools', status, stop, element('label', { className: 'check' }, live, 'Live'), download, newest, older[0]), notice, frame, box('pager', older[1]));
+  const form = addSearchForm({ ...view, root: card }, topic.partitions);
+  card.append(box('tools', status, stop, element('label', { className: 'check' }, live, 'Live'), saveButton, newest, older[0]), saved, notice, frame, box('pager', older[1]));
   if (isLive) repeat(signal, async () => isHeld(frame) || report(status, search));
   else report(status, search);
 }
@@ -144,8 +181,8 @@ export function recordView({ root, signal }, topic, partition, offset) {
   /** @type {(title: string, tool: Node | string, ...content: (Node | string)[]) => void} */
   const card = (title, tool, ...content) => root.append(element('section', { className: 'card full' }, box('tools', make('h3', '', title), tool), ...content));
   report(status, async () => {
-    const { record, timestamp } = await get(`${topicPath(topic)}/record?${new URLSearchParams({ partition, offset })}`, signal);
-    const value = new Uint8Array(await (await ask(filePath(topic, record, 'value'), { signal })).arrayBuffer());
+    const { record, timestamp, sameKey } = await get(`${topicPath(topic)}/record?${new URLSearchParams({ partition, offset })}`, signal);
+    const value = new Uint8Array(await (await ask(`${logPath(topic, record, 'value')}?offset=${record.offset}`, { signal })).arrayBuffer());
     figures(root)({
       appended: exactTime(record.at),
       timestamp: timestamp === -1 ? '–' : exactTime(timestamp),
@@ -154,8 +191,7 @@ export function recordView({ root, signal }, topic, partition, offset) {
       headers: whole.format(record.headerCount),
       ...(record.outcome ? { transaction: mark(record)[0] } : {}),
     });
-    const isSearchable = record.key.kind === 'text' && record.key.bytes > 0 && record.key.bytes <= 250;
-    card('Key', isSearchable ? link(url(['topics', topic], { key: record.key.text }), 'Search for this key', 'small') : '', shown(record.key));
+    card('Key', sameKey?.match ? link(url(['topics', topic], sameKey), 'Search for this key', 'small same-key') : '', shown(record.key));
     const [headers, fill] = grid('headers', ['name', 'value'].map((name) => ({ name, cell: (one) => shown(one[name]) })));
     fill(record.headers);
     if (record.headerCount) card(record.headerCount > record.headers.length ? `The first ${record.headers.length} headers` : 'Headers', '', headers);
@@ -164,8 +200,8 @@ export function recordView({ root, signal }, topic, partition, offset) {
     } else {
       const laidOut = layOut(value);
       const note = make('p', 'empty', laidOut.isCut ? 'This is the beginning of the value. The download has all of it.' : '');
-      const download = button('Download', () => save(`${topic}-${partition}-${offset}`, [value]));
-      card(`Value (${laidOut.kind})`, download, element('pre', { tabIndex: 0 }, laidOut.text), note);
+      const saveButton = button('Download', () => save(`${topic}-${partition}-${offset}`, [value]));
+      card(`Value (${laidOut.kind})`, saveButton, element('pre', { tabIndex: 0 }, laidOut.text), note);
     }
     return '';
   });

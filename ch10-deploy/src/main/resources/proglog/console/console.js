@@ -1,6 +1,6 @@
 // The page shows the events of one console. If that console fails, it switches to another one of the cluster.
 // Values come from clients, so they are inserted as text, never as markup.
-import { $, at, base, bytes, chosen, clock, home, isAlmostFull, make, publish, seconds, size, switchTo, text, whole } from './page.js';
+import { $, at, base, bytes, chosen, clock, home, isAlmostFull, make, publish, seconds, size, switchTo, text, whole, zone } from './page.js';
 import { isHeld, item } from './records.js';
 import { settings } from './consumers.js';
 import './forms.js';
@@ -100,8 +100,8 @@ function tryNext() {
 // A failed node cannot report its own failure.
 function markLostNode() {
   if (!state) return;
-  addEvent(Date.now() - skew, 'down', `${lostName} is down`);
-  announce(`${lostName} is down`);
+  addEvent(Date.now() - skew, 'down', `no connection to ${lostName}`);
+  announce(`no connection to ${lostName}`);
   const node = state.nodes.find((one) => one.name === lostName);
   if (node) node.isReached = false;
   draw();
@@ -179,6 +179,7 @@ function draw() {
   text($('cluster'), state.cluster);
   text($('self'), state.self);
   if (!$('nodes-view').hidden) document.title = state.leader ? `${state.leader} leads · Proglog` : 'no leader · Proglog';
+  for (const part of [$('nodes'), $('ring'), $('pace'), $('leader')]) part.classList.toggle('stale', searching);
   drawLeader();
   drawNodes();
   drawRing();
@@ -207,7 +208,7 @@ function drawLeader() {
     missing = 0;
     led = leader.name;
     line.dataset.state = 'leads';
-    text(line, `${leader.name} leads`);
+    text(line, searching ? `${leader.name} led when last seen` : `${leader.name} leads`);
     const change = state.reigns.findLast((one) => one.leader === leader.name && one.term === state.term);
     const gap = gaps.get(state.term);
     text($('since'), (change ? `since ${clock(change.at)}` : '') + (gap ? `, after ${seconds(gap)} without a leader` : '') || '\u00a0');
@@ -218,7 +219,7 @@ function drawLeader() {
     announce(led ? `${led} no longer leads` : 'no leader');
   }
   line.dataset.state = 'none';
-  text(line, state.nodes.some((node) => role(node) === 'candidate') ? 'Electing a leader' : 'No leader');
+  text(line, searching ? 'The leader is unknown' : state.nodes.some((node) => role(node) === 'candidate') ? 'Electing a leader' : 'No leader');
   stopwatch();
 }
 
@@ -257,7 +258,7 @@ const disk = (node) => (node.status ? node.status.segments.reduce((sum, one) => 
 function drawNode(card, node, most) {
   const status = node.status;
   card.dataset.role = role(node);
-  text(card.querySelector('.role'), role(node) + (node.hasVote ? '' : ', non-voter'));
+  text(card.querySelector('.role'), (searching && node.isReached ? 'was ' : '') + role(node) + (node.hasVote ? '' : ', non-voter'));
   text(card.querySelector('.address span'), (node.rpc || 'not a member') + (node.name === state.self ? ' · this view' : ''));
   if (!status) return;
   text(card.querySelector('.t'), whole.format(status.term));
@@ -422,13 +423,16 @@ document.addEventListener('chosen', () => {
 
 // ---- events
 
+const MAX_EVENTS = 30;
 const events = [];
+let areEventsCut = false;
 const leadershipChanges = new Set();
 
 function addEvent(when, kind, words, term) {
   events.push({ when, kind, words, term });
   events.sort((a, b) => b.when - a.when);
-  events.length = Math.min(events.length, 30);
+  areEventsCut ||= events.length > MAX_EVENTS;
+  events.length = Math.min(events.length, MAX_EVENTS);
 }
 
 function leadershipChanged(change) {
@@ -454,6 +458,7 @@ function drawEvents() {
       item.append(make('time', 'quiet', clock(one.when)), make('span', '', one.words), make('span', 'quiet', more));
       return item;
     }),
+    ...(areEventsCut ? [make('li', 'quiet', 'Older events are not shown.')] : []),
   );
 }
 
@@ -474,4 +479,5 @@ $('theme').addEventListener('click', () => {
   theme(name);
 });
 
+text($('zone'), zone);
 open(home);

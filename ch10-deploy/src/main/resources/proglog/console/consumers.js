@@ -3,17 +3,23 @@ import { $, ask, chosen, report, route, row, showsNodes, text, whole } from './p
 
 const PAUSE = 3000; // milliseconds between two looks at the positions
 
+/** @param {Error} failure */
+function hide(failure) {
+  $('positions').hidden = true;
+  throw failure;
+}
+
 async function positions() {
   if (showsNodes()) {
     await report($('positions-about'), async () => {
       const log = chosen;
-      const all = await (await ask(route('positions'))).json();
+      const all = await (await ask(route('positions')).catch(hide)).json();
       if (log !== chosen) return $('positions-about').textContent;
+      $('positions').hidden = !all.isKnown || all.count === 0;
       if (!all.isKnown) return 'The positions are unknown until a leader is elected.';
       const lines = all.consumers.map((one) => row(one.name, whole.format(one.position), whole.format(one.lag)));
       lines.forEach((line, i) => line.lastElementChild.classList.toggle('behind', all.consumers[i].lag > 0));
       $('positions').tBodies[0].replaceChildren(...lines);
-      $('positions').hidden = all.count === 0;
       if (all.count === 0) return 'No consumer has saved its position yet.';
       return all.count > lines.length ? `These ${lines.length} of ${whole.format(all.count)} consumers have the highest lag.` : '';
     });
@@ -25,6 +31,7 @@ async function watch() {
   setTimeout(watch, PAUSE);
 }
 
+document.addEventListener('chosen', () => ($('positions').hidden = true));
 document.addEventListener('nodes-view', positions);
 
 // ---- settings

@@ -1,5 +1,5 @@
 // Consumer groups: their state, members and lag.
-import { make, report, whole } from './page.js';
+import { clock, make, report, whole } from './page.js';
 import { amount, badge, box, figures, get, heading, link, sum, url, watch } from './view.js';
 import { numbers, table } from './table.js';
 import { topicPath } from './browse.js';
@@ -78,9 +78,11 @@ export function consumersTab(view, topic) {
     columns: [{ name: 'consumer', value: (one) => one.name }, numbers('partitions', 'partitions'), numbers('lag', 'lag', lag)],
   });
   report(view.root.appendChild(make('output')), async () => {
-    const { consumers, isPartial } = await get(`${topicPath(topic.name)}/positions`, view.signal);
-    if (consumers.length) fillPositions(consumers);
-    return isPartial ? 'The saved positions of some partitions could not be read.' : '';
+    const { consumers, isPartial, count } = await get(`${topicPath(topic.name)}/positions`, view.signal);
+    if (consumers.length) fillPositions(consumers.map((one) => ({ ...one, isPartial })));
+    if (isPartial) throw new Error('The saved positions of some partitions could not be read.');
+    const which = count > consumers.length ? `These ${consumers.length} of ${whole.format(count)} consumers have the highest lag. ` : '';
+    return count ? `${which}The positions were read at ${clock(Date.now())}.` : '';
   });
 }
 

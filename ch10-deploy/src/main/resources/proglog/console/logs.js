@@ -1,5 +1,5 @@
 // The list of partitions, and the last records of the chosen one.
-import { $, ask, chosen, make, report, route, row, showsNodes, size, text, whole } from './page.js';
+import { $, ask, chosen, make, report, route, row, sentence, showsNodes, size, text, whole } from './page.js';
 import { isHeld, item } from './records.js';
 import { go, url, usualPause } from './view.js';
 
@@ -11,7 +11,7 @@ let drawn = '';
 
 /** The number of records in the replicas on a node; NaN while it is unknown. @type {(node: string) => number} */
 export function recordsOn(node) {
-  const counts = logs.flatMap((log) => log.copies.filter((one) => one.node === node).map((one) => Math.max(0, one.next - log.first)));
+  const counts = logs.flatMap((log) => log.copies.filter((one) => one.node === node).map((one) => (log.isReported ? Math.max(0, one.next - log.first) : NaN)));
   return isKnown ? counts.reduce((sum, count) => sum + count, 0) : NaN;
 }
 
@@ -38,35 +38,52 @@ function draw() {
   if (key === drawn) return;
   drawn = key;
   const focused = document.activeElement.dataset.log;
-  $('node-partitions').hidden = logs.length === 0;
+  $('node-partitions').hidden = logs.length === 0 && !chosen;
   $('logs').tBodies[0].replaceChildren(
     line('', '', 'on every node', '', ''),
     ...listed.map((log) =>
-      line(log.name, log.leader || make('span', 'behind', 'none'), replicas(log), whole.format(log.next - log.first), size(log.bytes)),
+      line(log.name, log.leader || make('span', 'behind', 'none'), replicas(log), ...(log.isReported ? [whole.format(log.next - log.first), size(log.bytes)] : ['–', '–'])),
     ),
   );
   [...$('logs').querySelectorAll('button')].find((one) => one.dataset.log === focused)?.focus({ preventScroll: true });
 }
 
+/** @param {string} reason */
+function showNoTail(reason) {
+  text($('range'), reason);
+  $('tail').replaceChildren();
+}
+
 async function tail(log) {
+  if (!log.isReported) return showNoTail(`of ${log.name} are unknown until it has a leader`);
+  if (log.next === log.first) return showNoTail(`none in ${log.name}`);
+  const oldest = Number($('tail').lastElementChild?.dataset.offset ?? -1);
   const newest = Number($('tail').firstElementChild?.dataset.offset ?? -1);
-  const isEmpty = log.next === log.first;
-  text($('range'), isEmpty ? `none yet in ${log.name}` : `${whole.format(log.first)} to ${whole.format(log.next - 1)} of ${log.name}`);
+  text($('range'), `${whole.format(log.first)} to ${whole.format(log.next - 1)} of ${log.name}${log.leader ? '' : ', which has no leader'}`);
   const isDecided = !$('tail').querySelector('.badge:not(.bad)');
-  if (isEmpty || !log.leader || (newest === log.next - 1 && isDecided) || (newest >= 0 && isHeld($('tail')))) return;
+  if (!log.leader || (newest === log.next - 1 && oldest >= log.first && isDecided) || (newest >= 0 && isHeld($('tail')))) return;
   const records = await (await ask(route('latest'))).json();
   if (chosen === log.name) $('tail').replaceChildren(...records.map(item));
 }
 
+/** @param {Error} failure */
+function doubt(failure) {
+  isKnown = false;
+  $('logs').classList.add('stale');
+  throw new Error(`${sentence(failure.message)} The list may be out of date.`);
+}
+
 function look() {
   return report($('logs-about'), async () => {
-    const all = await (await ask('/console/logs')).json();
+    const all = await (await ask('/console/logs').catch(doubt)).json();
+    $('logs').classList.toggle('stale', !all.isKnown);
     isKnown = all.isKnown || all.logs.length > 0;
     if (!isKnown) return 'The partitions are unknown until a leader is elected.';
     logs = all.logs;
     const log = logs.find((one) => one.name === chosen);
-    if (chosen && !log && showsNodes()) location.replace(url(['nodes'])); // it was deleted
     draw();
+    // The forms keep a deleted partition: its user must not append to another log unawares.
+    if (chosen && !log) showNoTail(`none, because there is no partition ${chosen}`);
     if (log) await tail(log);
     return all.isKnown ? '' : 'The list may be out of date until a leader is elected.';
   });

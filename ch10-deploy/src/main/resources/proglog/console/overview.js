@@ -3,7 +3,7 @@
 import { $, cluster, make, size, text, whole } from './page.js';
 import { amount, badge, box, counted, element, link, poll, riskText, sum, terms, update, url, warnings } from './view.js';
 import { grid, numbers } from './table.js';
-import { NO_TOPICS, TOPIC_COLUMNS, measure } from './topics.js';
+import { NO_TOPICS, TOPIC_COLUMNS, measure, totalSize } from './topics.js';
 import { GROUP_COLUMNS } from './groups.js';
 import { oldText } from './transactions.js';
 
@@ -155,8 +155,11 @@ export function overview({ root, signal }) {
   let groups = {};
   /** The lag of the groups comes from the end offsets of the topics. @type {() => Result} */
   const knownGroups = () => (topics.failure ? topics : groups);
+  const isDoubtful = () => cluster.isLost || Boolean(topics.data?.isStale);
   /** @type {Note[]} */
   let notes = [];
+  /** @type {Result | undefined} */
+  let notesResult;
   /** @type {NodeWarning[]} */
   let warned = [];
   let busiest = [];
@@ -173,7 +176,7 @@ export function overview({ root, signal }) {
 
   /** @param {Finding[]} found */
   function drawHealth(found) {
-    const [tone, words] = found[0] ?? (topics.data ? ['good', 'Healthy'] : ['', 'Checking']);
+    const [tone, words] = found[0] ?? (topics.data && notesResult ? ['good', 'Healthy'] : ['', 'Checking']);
     headline.dataset.tone = tone;
     text(headline, words);
     document.title = `${words} · Proglog`;
@@ -185,7 +188,7 @@ export function overview({ root, signal }) {
       topics: amount(all?.length ?? -1),
       partitions: amount(all ? sum(all, 'partitions') : -1),
       groups: amount(knownGroups().data?.groups.length ?? -1),
-      size: all ? size(sum(all, 'bytes')) : '–',
+      size: all ? totalSize(all) : '–',
     };
     update(totals, terms(figures));
   }
@@ -198,7 +201,7 @@ export function overview({ root, signal }) {
     fillTopics([...busiest, ...own], !data ? failure : data.topics.length ? '' : none);
     const { lacking = [], lackingCount = 0, nodes } = data?.replicas ?? {}; // absent on a node of an earlier version
     const more = lackingCount > lacking.length ? `and ${whole.format(lackingCount - lacking.length)} more` : '';
-    fillLacking(lacking, !nodes ? failure : lackingCount ? more : 'No partition lacks a replica.');
+    fillLacking(lacking, !nodes ? failure : lackingCount ? more : isDoubtful() ? 'It is not known whether a partition lacks a replica.' : 'No partition lacks a replica.');
     const share = (name) => (nodes ? (nodes[name] ?? { replicas: 0, leaders: 0 }) : { replicas: -1, leaders: -1 });
     fillNodes(cluster.isLost ? [] : cluster.nodes.map((node) => ({ ...node, ...share(node.name), marks: marks(node.name) })));
   }
@@ -214,7 +217,7 @@ export function overview({ root, signal }) {
   function drawListeners() {
     const all = notes.flatMap(({ node, unencryptedListeners = [] }) => unencryptedListeners.map((listener) => ({ node, listener })));
     if (all.length) fillListeners ??= panel(panels, 'unencrypted', 'Kafka listeners without encryption', make('a'), LISTENER_COLUMNS);
-    fillListeners?.(all, all.length ? '' : 'All listeners have TLS.');
+    fillListeners?.(all, all.length ? '' : (notesResult.failure ?? 'All listeners have TLS.'));
   }
 
   /** @returns {void} */
@@ -240,7 +243,9 @@ export function overview({ root, signal }) {
   function draw() {
     if (!cluster) return;
     const behind = lagging();
-    drawHealth(findings(topics, groups, behind, notes, warned));
+    const unread = notesResult?.failure && !topics.failure ? [['warn', "The nodes' warnings cannot be read"]] : [];
+    drawHealth([...findings(topics, groups, behind, notes, warned), ...unread]);
+    $('busiest').classList.toggle('stale', isDoubtful());
     drawWarnings();
     drawTopics(behind);
     drawGroups();
@@ -264,6 +269,7 @@ export function overview({ root, signal }) {
 
   /** @param {Result} result */
   function showNotes(result) {
+    notesResult = result;
     notes = result.data?.nodes ?? []; // a node of an earlier version has none
     warned = Object.entries(result.data?.warnings ?? {}).flatMap(([name, own]) => Object.entries(own).map(([kind, words]) => ({ name, kind, words })));
     draw();

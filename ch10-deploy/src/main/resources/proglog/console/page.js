@@ -51,6 +51,7 @@ export const whole = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 export const clock = (millis) => new Date(millis).toLocaleTimeString('en-GB');
 // The year comes first, so that the fields for a time read it again.
 export const dayAndClock = (millis) => `${new Date(millis).toLocaleDateString('sv-SE')} ${clock(millis)}`;
+export const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 export const seconds = (millis) => (millis / 1000).toFixed(1) + ' s';
 
 export function bytes(count) {
@@ -69,6 +70,7 @@ export const size = (count) => bytes(count).join(' ');
 export const isAlmostFull = (disk) => disk.free < disk.total / 10;
 
 // The response to a request; an Error with a sentence for people if it fails.
+// The Error has a `status` only if the node itself has responded.
 export async function ask(path, options) {
   let response;
   try {
@@ -76,8 +78,10 @@ export async function ask(path, options) {
   } catch {
     throw new Error('the node does not respond');
   }
-  if (!response.ok) throw new Error((await response.json()).error);
-  return response;
+  if (response.ok) return response;
+  const { error } = await response.json().catch(() => ({}));
+  if (typeof error !== 'string') throw new Error(`the response has the status ${response.status}`);
+  throw Object.assign(new Error(error), { status: response.status });
 }
 
 /** An error of the node as a sentence. @type {(message: string) => string} */

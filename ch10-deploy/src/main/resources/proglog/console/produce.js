@@ -1,6 +1,7 @@
 // The form that produces a record to a topic.
-import { ask, make, report, text, whole } from './page.js';
+import { make, text, whole } from './page.js';
 import { box, button, choice, element, labelled, link, partitionChoice, url } from './view.js';
+import { appendOnSubmit } from './append.js';
 import { topicPath } from './browse.js';
 
 /** @typedef {string | null | {hex: string}} Data */
@@ -44,26 +45,23 @@ export function produceTab({ root }, topic) {
     name.focus();
   }
 
-  /** @param {SubmitEvent} event */
-  async function onsubmit(event) {
-    event.preventDefault();
-    submit.disabled = true;
-    text(result, '');
-    await report(status, async () => {
-      const body = JSON.stringify({
-        key: key() || null,
-        value: value(),
-        headers: [...headers].map((read) => read()),
-        partition: partition.value ? Number(partition.value) : null,
-      });
-      const done = await (await ask(`${topicPath(topic.name)}/records`, { method: 'POST', headers: { 'content-type': 'application/json' }, body })).json();
-      result.href = url(['topics', topic.name, 'records', done.partition, done.offset]);
-      text(result, 'Show the record');
-      return `The record was committed to partition ${done.partition} at offset ${whole.format(done.offset)}.`;
-    });
-    submit.disabled = false;
+  /** @type {(done: {partition: number, offset: number}) => string} */
+  function describe(done) {
+    result.href = url(['topics', topic.name, 'records', done.partition, done.offset]);
+    text(result, 'Show the record');
+    return `The record was committed to partition ${done.partition} at offset ${whole.format(done.offset)}.`;
   }
 
   const lines = [box('line', ...keyFields, labelled('Partition', partition)), box('line', ...valueFields), add, box('submit', submit, status, result)];
-  root.append(element('form', { id: 'topic-produce', className: 'card', autocomplete: 'off', onsubmit }, ...lines));
+  const form = root.appendChild(element('form', { id: 'topic-produce', className: 'card', autocomplete: 'off' }, ...lines));
+  appendOnSubmit(form, status, () => ({
+    path: `${topicPath(topic.name)}/records`,
+    body: {
+      key: key() || null,
+      value: value(),
+      headers: [...headers].map((read) => read()),
+      partition: partition.value ? Number(partition.value) : null,
+    },
+    describe,
+  }));
 }

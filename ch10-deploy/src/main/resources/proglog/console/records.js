@@ -2,8 +2,11 @@
 import { $, ask, bytes, clock, dayAndClock, make, report, route, save, size, text, whole } from './page.js';
 import { layOut } from './layout.js';
 import { mark } from './transactions.js';
+import { counted } from './view.js';
 
 const shown = new WeakMap(); // the record of each list item
+
+const shownKey = ({ key, isKeyBinary }) => (isKeyBinary ? `(binary) ${key}` : key || '(empty)');
 
 export function item(one) {
   const entry = make('li');
@@ -13,7 +16,7 @@ export function item(one) {
   offset.title = 'Show this record in full';
   const value = make('code', one.isText ? '' : 'hex', one.value + (one.isCut ? ' …' : ''));
   if (one.bytes === 0) value.append(make('em', '', one.isNull ? 'null' : 'empty'));
-  if (one.key !== undefined) value.prepend(one.key ? make('b', 'key', one.key) : make('em', 'key', 'empty key'));
+  if (one.key !== undefined) value.prepend(one.key ? make('b', 'key', shownKey(one)) : make('em', 'key', 'empty key'));
   value.prepend(...mark(one));
   const [count, unit] = bytes(one.bytes);
   entry.append(offset, value, make('span', 'quiet', `${count} ${unit} · ${clock(one.at)}`));
@@ -34,9 +37,10 @@ let value = null; // its value, once it has come
 async function show(one) {
   open = one;
   value = null;
-  text($('record-title'), `Record ${whole.format(one.offset)}`);
+  $('record-title').replaceChildren(`Record ${whole.format(one.offset)} `, ...mark(one));
   text($('record-value'), '');
-  const lines = [...(one.key === undefined ? [] : [`key: ${one.key}`]), ...(one.headers || [])];
+  const lines = [...(one.key === undefined ? [] : [`key: ${shownKey(one)}`]), ...(one.headers || [])];
+  if (one.moreHeaders) lines.push(`and ${counted(one.moreHeaders, 'more header')}`);
   $('record-headers').replaceChildren(...lines.map((line) => make('li', '', line)));
   $('record-save').disabled = true;
   const about = `${size(one.bytes)}, appended ${dayAndClock(one.at)}`;

@@ -1,4 +1,4 @@
-// Tables that can be filtered and sorted. The URL holds the filter and the order. Long ones have pages.
+// Tables that can be filtered and sorted. Long ones have pages. The URL holds the filter, the order and the page.
 import { make, text, whole } from './page.js';
 import { amount, box, button, element, remember, update } from './view.js';
 
@@ -46,17 +46,21 @@ export function table({ root, query }, { id, columns, empty, title, filter, sort
   const note = make('p', 'empty');
   const range = make('span', 'quiet');
   /** @type {(words: string, pages: number) => HTMLElement} */
-  const turn = (words, pages) =>
-    button(words, () => {
-      page += pages;
-      draw();
-    });
+  const turn = (words, pages) => button(words, () => turnTo(page + pages));
   const [previous, next] = [turn('Previous', -1), turn('Next', 1)];
   const pager = box('pages', range, previous, next);
   const card = element('section', { className: 'card', hidden: true }, box('tools', title ? make('h3', '', title) : '', filter ? input : '', pager), frame, note);
   let order = query.get(sortParameter) ?? ''; // a column's name, after a minus if it descends
   let items = [];
-  let page = 0;
+  const pageParameter = sortParameter.replace('sort', 'page');
+  let page = (Number.parseInt(query.get(pageParameter)) || 1) - 1;
+
+  /** @param {number} wanted */
+  function turnTo(wanted) {
+    page = wanted;
+    remember({ [pageParameter]: page ? page + 1 : '' });
+    draw();
+  }
 
   /** @returns {void} */
   function draw() {
@@ -84,16 +88,14 @@ export function table({ root, query }, { id, columns, empty, title, filter, sort
     const onclick = () => {
       order = order === first ? second : first;
       remember({ [sortParameter]: order });
-      page = 0;
-      draw();
+      turnTo(0);
     };
     if (value) heads[i].replaceChildren(element('button', { type: 'button', onclick }, name));
   });
   input.value = (filter && query.get('filter')) || '';
   input.oninput = () => {
     remember({ filter: input.value });
-    page = 0;
-    draw();
+    turnTo(0);
   };
   root.append(card);
   return (all) => {

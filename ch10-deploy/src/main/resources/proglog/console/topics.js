@@ -1,6 +1,6 @@
 // The list of topics, and one topic with its tabs.
 import { make, size, whole } from './page.js';
-import { amount, badge, box, element, figures, heading, link, riskText, sum, url, warnings, watch } from './view.js';
+import { amount, atLeast, badge, box, element, figures, heading, link, riskText, sum, url, warnings, watch } from './view.js';
 import { numbers, table } from './table.js';
 import { recordsTab, topicPath } from './browse.js';
 import { consumersTab } from './groups.js';
@@ -41,6 +41,9 @@ function health({ leaderless, underReplicated, atRisk }) {
   return atRisk ? badge(`${atRisk} at risk`, 'warn') : badge('in sync', 'good');
 }
 
+/** @type {(topics: Topic[]) => string} */
+export const totalSize = (topics) => atLeast(size(sum(topics, 'bytes')), topics.some((one) => one.records < 0));
+
 export const NO_TOPICS = 'There are no topics that you may read. Create one with "proglog topic create orders" or with a Kafka client.';
 
 /** The default log has the empty name. @type {import('./table.js').Column[]} */
@@ -65,8 +68,8 @@ export function topicList(view) {
     summary({
       topics: whole.format(topics.length),
       partitions: whole.format(sum(topics, 'partitions')),
-      size: size(sum(topics, 'bytes')),
-      'records/s': perSecond(topics.some((one) => one.rate >= 0) ? sum(topics, 'rate') : -1),
+      size: totalSize(topics),
+      'records/s': topics.some((one) => one.rate >= 0) ? atLeast(perSecond(sum(topics, 'rate')), topics.some((one) => one.rate < 0)) : '–',
     });
     fill(topics);
   });
@@ -97,7 +100,7 @@ export function topicView(view, name, tab) {
       records: records(topic.records, topic.isCompacted),
       size: topic.records < 0 ? '–' : size(topic.bytes),
       'records/s': perSecond(rate),
-      'cleanup policy': details.settings.find((one) => one.name === 'cleanup.policy')?.value ?? 'delete',
+      'cleanup policy': details.settings.find((one) => one.name === 'cleanup.policy')?.value ?? '–',
       replicas: health(topic),
     });
     warn([...(details.risks ?? []).map(riskText), ...heldBack(details.partitions)]);
@@ -145,11 +148,11 @@ function settingsTab(view) {
   const fill = table(view, {
     id: 'topic-settings',
     filter: 'Filter the settings',
-    empty: '',
+    empty: 'You may not see the settings of this topic.',
     columns: [
       { name: 'setting', value: (one) => one.name },
       { name: 'value', value: (one) => one.value, cell: (one) => box('badges', make('code', '', one.value), make('span', 'quiet', inUnits(one))) },
-      { name: 'source', value: (one) => one.origin, cell: (one) => badge(one.origin, one.origin === 'topic' ? 'good' : '') },
+      { name: 'source', value: (one) => one.origin, cell: (one) => badge(one.origin, one.origin === 'topic' ? 'own' : '') },
     ],
   });
   return (details) => fill(details.settings.toSorted((a, b) => (b.origin === 'topic') - (a.origin === 'topic')));

@@ -1,10 +1,10 @@
 // What the views of topics and groups are made of: URLs, elements, and requests that end with their view.
 // Strings become text nodes here, never markup.
-import { ask, make, sentence, text, whole } from './page.js';
+import { ask, clock, make, sentence, text, whole } from './page.js';
 
 /** @typedef {Node | string} Content */
 /** @typedef {Record<string, string | number>} Parameters */
-/** @typedef {{data?: any, failure?: string}} Result the response to a request, or a sentence that says why there is none */
+/** @typedef {{data?: any, failure?: string, status?: number}} Result the response to a request, or a sentence that says why there is none */
 /** @typedef {(took: number) => number} Pause the milliseconds to wait after a refresh that took so many */
 /**
  * @typedef {object} View
@@ -57,10 +57,10 @@ export const box = (className, ...children) => element('div', { className }, ...
 /** @type {(href: string, words: string, className?: string) => HTMLElement} */
 export const link = (href, words, className = '') => element('a', { href, className }, words);
 
-/** @type {(words: string, onclick: () => unknown) => HTMLElement} */
+/** @type {(words: string, onclick: (event: MouseEvent) => unknown) => HTMLElement} */
 export const button = (words, onclick) => element('button', { type: 'button', className: 'small', onclick }, words);
 
-/** @type {(words: string, tone?: '' | 'good' | 'warn' | 'bad') => HTMLElement} */
+/** @type {(words: string, tone?: '' | 'own' | 'good' | 'warn' | 'bad') => HTMLElement} */
 export const badge = (words, tone = '') => make('span', `badge ${tone}`, words);
 
 /** @type {(words: string, control: HTMLElement) => HTMLElement} */
@@ -74,6 +74,9 @@ export const amount = (number) => (number < 0 ? '–' : whole.format(number));
 
 /** @type {(items: object[], name: string) => number} */
 export const sum = (items, name) => items.reduce((total, one) => total + Math.max(0, one[name]), 0);
+
+/** Marks a total to which some unknown parts add nothing. @type {(total: string, isPartial: boolean) => string} */
+export const atLeast = (total, isPartial) => (isPartial ? '≥ ' : '') + total;
 
 /** A select of [value, label] pairs. @type {(name: string, options: string[][], chosen?: string | null) => HTMLElement} */
 export const choice = (name, options, chosen) =>
@@ -138,18 +141,30 @@ export function poll(signal, path, show, pause) {
   async function request() {
     const result = await get(path, AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT)])).then(
       (data) => ({ data }),
-      (failure) => ({ failure: sentence(failure.message) }),
+      (failure) => ({ failure: sentence(failure.message), status: failure.status }),
     );
     if (!signal.aborted) show(result);
   }
   repeat(signal, request, pause);
 }
 
-/** Keeps drawing the JSON at `path`, and shows why if that fails. @type {(view: View, path: string, draw: (data: any) => void) => void} */
+/**
+ * Keeps drawing the JSON at `path` into what follows in the view, and shows why if that fails.
+ * What is drawn is marked while it may be out of date, and removed when the node says that it is gone or forbidden.
+ * @type {(view: View, path: string, draw: (data: any) => void) => void}
+ */
 export function watch({ root, signal }, path, draw) {
   const notice = root.appendChild(element('p', { className: 'notice', role: 'status' }));
-  poll(signal, path, ({ data, failure }) => {
-    text(notice, failure ?? (data.isStale ? 'The cluster has no majority, so this view may be out of date.' : ''));
-    if (data) draw(data);
+  let drawnAt = 0;
+  let isGone = false;
+  poll(signal, path, ({ data, failure, status }) => {
+    if (data && isGone) return go(location.hash); // another thing has the same name now
+    isGone ||= status >= 400 && status < 500;
+    if (isGone) while (notice.nextSibling) notice.nextSibling.remove();
+    notice.classList.toggle('before-stale', !data || Boolean(data.isStale));
+    if (!data) return text(notice, failure + (drawnAt && !isGone ? ` This view shows the state of ${clock(drawnAt)}.` : ''));
+    text(notice, data.isStale ? 'The cluster has no majority, so this view may be out of date.' : '');
+    drawnAt = Date.now();
+    draw(data);
   });
 }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -109,6 +110,23 @@ public final class Browser implements AutoCloseable {
 
     public void open(String address) {
         driver.get(address);
+    }
+
+    /// Moves the browser to the time zone `name`; empty: to that of the machine.
+    public void travelTo(String name) {
+        driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", name));
+    }
+
+    /// Clicks an element. A `count` of 2 makes it the second click of a double click.
+    public void click(String css, int count) {
+        Rectangle area = find(css).getRect();
+        int x = area.getX() + area.getWidth() / 2;
+        int y = area.getY() + area.getHeight() / 2;
+        for (String type : List.of("mousePressed", "mouseReleased")) {
+            driver.executeCdpCommand(
+                    "Input.dispatchMouseEvent",
+                    Map.of("type", type, "x", x, "y", y, "button", "left", "clickCount", count));
+        }
     }
 
     public void reload() {

@@ -27,7 +27,6 @@ import proglog.Bytes;
 import proglog.InMemoryLog;
 import proglog.SettableClock;
 import proglog.consensus.ClusterNode;
-import proglog.grpc.ShownRecord;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
 
@@ -59,8 +58,7 @@ final class ConsoleRoutesTest {
                         new InetSocketAddress(LOOPBACK, 0),
                         new Health(),
                         io.prometheus.metrics.model.snapshots.MetricSnapshots::new);
-        RecordRoutes records =
-                new RecordRoutes(log, ShownRecord::of, new ReadPermits(), RecordOutcomes.NONE);
+        RecordRoutes records = new RecordRoutes(log, new ReadPermits());
         new ConsoleRoutes(
                         view,
                         PageFiles.load(consoles),
@@ -107,9 +105,11 @@ final class ConsoleRoutesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "append.js",
                 "console.css",
                 "console.js",
                 "consumers.js",
+                "download.js",
                 "forms.js",
                 "icon.svg",
                 "layout.js",
@@ -230,6 +230,17 @@ final class ConsoleRoutesTest {
             })
     void rejectsInvalidOffsets(String query) throws Exception {
         assertThat(get("/console/records" + query).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void appendsOnceForEachId() throws Exception {
+        String form = "{\"value\":\"a\",\"copies\":2}";
+
+        assertThat(post("/console/records?id=7", form).body()).startsWith("{\"first\":0,");
+        assertThat(post("/console/records?id=8", form).body()).startsWith("{\"first\":2,");
+        assertThat(post("/console/records?id=7", form).body()).startsWith("{\"first\":0,");
+        assertThat(post("/console/records?id=0", form).statusCode()).isEqualTo(400);
+        assertThat(log.offsets().next()).isEqualTo(4);
     }
 
     @Test

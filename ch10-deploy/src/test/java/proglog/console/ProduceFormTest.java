@@ -8,13 +8,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Bytes;
+import proglog.ProducerSequence;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Topic;
 
 final class ProduceFormTest {
 
     private static ProduceForm parse(String json, int partitions) {
-        return ProduceForm.parse(Bytes.utf8(json.replace('\'', '"')), partitions);
+        return ProduceForm.parse(
+                Bytes.utf8(json.replace('\'', '"')), partitions, ProducerSequence.NONE);
     }
 
     @Test

@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Bytes;
 import proglog.InMemoryLog;
 import proglog.grpc.RejectedException;
-import proglog.grpc.ShownRecord;
 import proglog.http.BodyStream;
 import proglog.http.Caller;
 import proglog.http.Request;
@@ -114,7 +113,7 @@ final class RecordLimitsTest {
     }
 
     private Response download(List<String> offsets) {
-        return new RecordRoutes(log, ShownRecord::of, new ReadPermits(), RecordOutcomes.NONE)
+        return new RecordRoutes(log, new ReadPermits())
                 .download(
                         new Request(
                                 "GET",

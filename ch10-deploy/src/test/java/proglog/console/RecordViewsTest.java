@@ -7,11 +7,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Bytes;
+import proglog.LogUnavailableException;
 import proglog.grpc.ShownRecord;
 import proglog.http.Request;
 import proglog.http.Response;
@@ -28,12 +30,17 @@ final class RecordViewsTest {
     }
 
     private Response get(String route, Map<String, List<String>> query) {
+        return get(route, query, RecordOutcomes.NONE);
+    }
+
+    private Response get(String route, Map<String, List<String>> query, RecordOutcomes outcomes) {
         return Objects.requireNonNull(
                         new RecordRoutes(
                                         log,
                                         NamedLogs::opened,
                                         new ReadPermits(),
-                                        RecordOutcomes.NONE)
+                                        outcomes,
+                                        OptionalInt.of(0))
                                 .byName()
                                 .get(route))
                 .handle(new Request("GET", "/console/" + route, query, Bytes.EMPTY));
@@ -54,7 +61,58 @@ final class RecordViewsTest {
         assertThat(view).returns("a\tb\n", RecordView::value).returns(false, RecordView::isCut);
         assertThat(view.key()).contains(most);
         assertThat(view.headers())
-                .containsExactly("long: " + most + " …", "binary: 00 01", "none (null)");
+                .containsExactly("long: " + most + " …", "binary (binary): 00 01", "none (null)");
+        assertThat(view)
+                .returns(0, RecordView::moreHeaders)
+                .returns(false, RecordView::isKeyBinary);
+    }
+
+    @Test
+    void omittedHeadersAreCountedAndABinaryKeyIsMarked() {
+        Message message = Message.of("").withKey(Bytes.copyOf((byte) 0));
+        for (int i = 0; i < 23; i++) {
+            message = message.withHeader("h" + i, "");
+        }
+
+        RecordView view = RecordView.of(put(message), 4).with("aborted");
+
+        assertThat(view.headers()).hasSize(20);
+        assertThat(view).returns(3, RecordView::moreHeaders).returns(true, RecordView::isKeyBinary);
+    }
+
+    @Test
+    void thereIsNoDownloadOfRecordsThatMayBeAborted() {
+        put(Message.of("pen"));
+        var silent =
+                RecordOutcomes.of(() -> {
+                    throw new LogUnavailableException("no replica responds");
+                });
+
+        Response response = get("download", Map.of("offset", List.of("0")), silent);
+
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.body().toUtf8()).contains("which records are committed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"25s", "08:30", "today", "2020-11-20", "2020-11-20 08:30:00.123456789"})
+    void aTimeIsReturnedInAFormThatMeansTheSameLaterAndInAnyZone(String typed) {
+        TopicQuery first = before(typed, "Asia/Kathmandu");
+
+        TopicQuery later = before(first.before(), "America/Los_Angeles");
+
+        assertThat(first.before()).endsWith("+05:45");
+        assertThat(later.cursor()).isPresent().isEqualTo(first.cursor());
+    }
+
+    @Test
+    void aTimeKeepsTheDigitsThatWereTyped() {
+        assertThat(before("2020-11-20 08:30:00.123456789", "UTC").before())
+                .isEqualTo("2020-11-20T08:30:00.123456789Z");
+    }
+
+    private static TopicQuery before(String time, String zone) {
+        return TopicQuery.of(Map.of("before", List.of(time), "zone", List.of(zone)), 3);
     }
 
     @Test
@@ -101,7 +159,8 @@ final class RecordViewsTest {
     @ValueSource(strings = {"key", "value", "header"})
     void anyFieldMakesAFilter(String field) {
         assertThat(RecordFilter.of(Map.of(field, List.of("a"))).isEmpty()).isFalse();
-        assertThat(RecordFilter.of(Map.of(field, List.of(" "))).isEmpty()).isTrue();
+        assertThat(RecordFilter.of(Map.of(field, List.of(" "))).isEmpty()).isFalse();
+        assertThat(RecordFilter.of(Map.of(field, List.of(""))).isEmpty()).isTrue();
     }
 
     @Test
