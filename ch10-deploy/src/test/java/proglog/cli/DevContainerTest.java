@@ -36,7 +36,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import proglog.grpc.Parts;
 import proglog.grpc.Terminal;
@@ -135,18 +137,110 @@ final class DevContainerTest {
         assertThat(cli.run("consume", "--topic", "orders").records()).isEqualTo("pencils\n");
     }
 
-    @Test
-    void deletesItsDataOutsideAContainer() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"KAFKA_LOG_DIRS", "PROGLOG_DATA_DIR"})
+    void keepsItsDataWhereAVariableSaysOutsideAContainer(String variable) throws Exception {
         environment.remove("PROGLOG_CONTAINER");
-        environment.put("KAFKA_LOG_DIRS", root.resolve("logs").toString());
+        environment.put(variable, root.resolve("named").toString());
         environment.put("KAFKA_HOME", "/opt/kafka");
+        start();
+        produce("pencils");
+        parts.close();
 
         start();
 
+        assertThat(cli.run("consume", "--topic", "orders").records()).isEqualTo("pencils\n");
+        assertThat(printed.toString())
+                .contains("data      " + root.resolve("named"))
+                .doesNotContain("no effect");
+    }
+
+    private void mount(String... lines) throws IOException {
+        Path folder = Files.createDirectories(root.resolve("mnt/shared/config"));
+        Files.write(folder.resolve("server.properties"), List.of(lines));
+    }
+
+    @Test
+    void takesAMountedFileBelowTheVariablesAndTheOptions() throws Exception {
+        mount(
+                "process.roles=broker,controller",
+                "node.id=1",
+                "num.partitions = 3 ",
+                "authorizer.class.name=",
+                "default.replication.factor=3",
+                "log.retention.hours=1",
+                "log.dirs=/logs");
+        environment.put("KAFKA_DEFAULT_REPLICATION_FACTOR", "1");
+        environment.put("KAFKA_LOG_RETENTION_HOURS", "2");
+
+        start("--data-dir=" + root.resolve("chosen"));
+
+        produce("pencils");
+        Admin admin = admin();
+        assertThat(admin.describeTopics(List.of("orders")).allTopicNames().get().values())
+                .singleElement()
+                .satisfies(topic -> assertThat(topic.partitions()).hasSize(3));
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
+        assertThat(config(admin, topic).get("retention.ms").value()).isEqualTo("7200000");
         assertThat(printed.toString().lines())
                 .contains(
-                        "proglog: these have no effect: KAFKA_LOG_DIRS",
-                        "data      is deleted at the end");
+                        "proglog: these have no effect: node.id in server.properties",
+                        "data      " + root.resolve("chosen"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "listeners=SASL_SSL://:9093, asks for SASL_SSL",
+        "listener.security.protocol.map=PLAINTEXT:SSL, asks for SSL",
+        "authorizer.class.name=Standard, authorizer.class.name in server.properties is rejected"
+    })
+    void doesNotOpenWhatAMountedFileProtects(String line, String reason) throws IOException {
+        mount(line);
+
+        assertThatThrownBy(this::start).hasMessageContaining(reason);
+    }
+
+    // Docker makes one for a file that the host lacks.
+    @Test
+    void rejectsADirectoryInThePlaceOfTheFile() throws IOException {
+        Path file = Files.createDirectories(root.resolve("mnt/shared/config/server.properties"));
+
+        assertThatThrownBy(this::start).hasMessageStartingWith("cannot read " + file);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PROGLOG_ADMIN_TRUST_LOCAL, false, proglog serve",
+        "PROGLOG_ACL_POLICY_FILE, policy.csv, proglog serve",
+        "PROGLOG_USERS_FILE, users.scram, proglog serve",
+        "PROGLOG_KAFKA_LISTENERS, SSL://:9093, Kafka's own",
+        "PROGLOG_ADMIN_PORT, 1, --rpc-port",
+        "PROGLOG_DATA_DIR, data, KAFKA_LOG_DIRS are the same setting",
+        "PROGLOG_RETAIN_AEG, 1h, PROGLOG_RETAIN_AGE"
+    })
+    void rejectsAVariableThatItWouldNotFollow(String variable, String value, String advice) {
+        environment.put("KAFKA_LOG_DIRS", "/logs");
+        environment.put(variable, value);
+
+        assertThatThrownBy(this::start).hasMessageContainingAll(variable, advice);
+    }
+
+    @Test
+    void doesNotHideTheDataOfItsOwnVolume() throws IOException {
+        DevDirectory.kept(root.resolve("var/lib/proglog/dev")).close();
+        VolumesTest.mount(root, "/volume");
+        mount("log.dirs=/volume");
+        assertThatThrownBy(this::start).hasMessageContaining("server.properties would hide");
+
+        environment.put("PROGLOG_DATA_DIR", root.resolve("named").toString());
+        mount();
+        assertThatThrownBy(this::start).hasMessageContaining("PROGLOG_DATA_DIR would hide");
+    }
+
+    @Test
+    void aTestBrokerRejectsALogDirectoryThatItWouldNotKeep() {
+        assertThatThrownBy(() -> start("--attached", "--override=log.dir=" + root))
+                .hasMessageContaining("a test broker deletes its data");
     }
 
     @Test

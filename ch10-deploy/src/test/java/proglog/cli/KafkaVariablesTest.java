@@ -51,7 +51,7 @@ final class KafkaVariablesTest {
                 .containsExactly(
                         listener("HOST", 9092, "localhost:1"), listener("IN", 19092, "k:19092"));
         assertThat(variables.settings().flags()).containsEntry(Setting.KAFKA_AUTO_CREATE, "3");
-        assertThat(variables.settings().notices(true, Optional.empty()))
+        assertThat(variables.settings().notices(true))
                 .containsExactly("these have no effect: KAFKA_HEAP_OPTS, KAFKA_NODE_ID");
     }
 
@@ -134,6 +134,13 @@ final class KafkaVariablesTest {
                 "KAFKA_LISTENERS=A://:1 KAFKA_ADVERTISED_LISTENERS=SSL://k:2 | asks for SSL",
                 "KAFKA_LISTENERS=A://:1 KAFKA_CFG_LISTENERS=SSL://:1 | different values",
                 "KAFKA_REMOTE_LOG_STORAGE_SYSTEM_ENABLE=true | lacks this feature",
+                "KAFKA_SUPER_USERS=User:root | proglog serve",
+                "KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND=false | proglog serve",
+                "KAFKA_SSL_CLIENT_AUTH=required | proglog serve",
+                "KAFKA_LISTENER_NAME_A_PLAIN_SASL_JAAS_CONFIG=x | proglog serve",
+                "KAFKA_CLIENT_PASSWORDS=x | proglog serve",
+                "KAFKA_METADATA_LOG_DIR=/metadata | log.dirs",
+                "KAFKA_LOG_RETENTION_CHECK_INTERVAL_MS=86400000 | a longer retention",
                 "KAFKA_AUTO_CREATE_TOPICS_ENABLE=no | true or false"
             })
     void rejectsWhatAProgramWouldNotice(String assignments, String advice) {
@@ -149,6 +156,33 @@ final class KafkaVariablesTest {
                     var _ = variables.settings().listeners();
                 })
                 .withMessageContaining(advice);
+    }
+
+    @Test
+    void doesNotCallASettingIdleThatTheNodeMeets() {
+        var settings =
+                new DevSettings(
+                        Map.of(
+                                "log.flush.interval.messages", "1",
+                                "log.retention.check.interval.ms", "300000",
+                                "allow.everyone.if.no.acl.found", "true"),
+                        Map.of());
+
+        assertThat(settings.flags()).isEqualTo(DevSettings.NONE.flags());
+        assertThat(settings.notices(true)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'A://localhost:1,B://[::1]:2,CONTROLLER://:3', true",
+        "'A://127.0.0.1:1,B://:2', false",
+        "A://kafka:1, false",
+        "'', false"
+    })
+    void knowsWhetherItsListenersAreOnlyForThisMachine(String listeners, boolean expected) {
+        var variables = new KafkaVariables(Map.of("KAFKA_LISTENERS", listeners));
+
+        assertThat(variables.settings().listensOnlyOnLoopback()).isEqualTo(expected);
     }
 
     // Only a setting that something reads can reject a value.
@@ -190,7 +224,7 @@ final class KafkaVariablesTest {
     void warnsOfAnUnknownNameThatNoVariableHasGiven() {
         assertThat(
                         new DevSettings(Map.of("num.partitons", "3"), Map.of())
-                                .notices(false, Optional.empty()))
+                                .notices(false))
                 .containsExactly("warning: Kafka 4 has no setting 'num.partitons'");
     }
 
@@ -200,7 +234,7 @@ final class KafkaVariablesTest {
 
         assertThat(settings.flags().get(Setting.KAFKA_SETTINGS))
                 .contains("message.max.bytes=16777216");
-        assertThat(settings.notices(true, Optional.empty()))
+        assertThat(settings.notices(true))
                 .singleElement()
                 .asString()
                 .contains("16 MiB");

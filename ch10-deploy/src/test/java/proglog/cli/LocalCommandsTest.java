@@ -76,6 +76,51 @@ final class LocalCommandsTest {
                 .contains("need ports up to 2147483677");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "PROGLOG_DATA_DIR, data, PROGLOG_CLUSTER_DIR",
+        "PROGLOG_ACL_POLICY_FILE, policy.csv, ./proglog serve",
+        "PROGLOG_ADMIN_PORT, 1, PROGLOG_PORT",
+        "PROGLOG_CATCH_UP_RATE, 1MiB, 10MiB or more",
+        "PROGLOG_RETAIN_AEG, 1h, PROGLOG_RETAIN_AGE"
+    })
+    void rejectAVariableThatNoNodeWouldFollow(String variable, String value, String advice)
+            throws IOException {
+        TestCli.Result up = cli.with(variable, value).run("up");
+
+        assertThat(up.exitCode()).isEqualTo(2);
+        assertThat(up.printed()).contains(variable, advice);
+        assertThat(cli.directory().plan()).isEmpty();
+    }
+
+    @Test
+    void writeAVariableIntoTheSettingsOfEachNode() throws IOException {
+        TestCli with =
+                cli.with("PROGLOG_ADMIN_TRUST_LOCAL", "false")
+                        .with("PROGLOG_KAFKA_SETTINGS", "num.partitions=3")
+                        .with("PROGLOG_ADMIN_PORT", String.valueOf(cli.port() + 3));
+        try (var _ = new ServerSocket(cli.port(), 1, InetAddress.getLoopbackAddress())) {
+            assertThat(with.run("up").printed()).contains("is taken"); // so that no node starts
+            assertThat(with.run("start", "0").printed()).contains("is taken");
+        }
+
+        ClusterPlan plan = cli.directory().plan().orElseThrow();
+        assertThat(plan.yaml(cli.directory().nodes().getLast()).lines())
+                .contains("admin-trust-local: 'false'", "kafka-settings: 'num.partitions=3'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PROGLOG_RETAIN_AGE, 1h", "PROGLOG_ENGINE, atomix", "PROGLOG_DATA_DIR, data"})
+    void startNoNodeWithAnotherSettingThanItsClusters(String variable, String value)
+            throws IOException {
+        cli.directory().write(new ClusterPlan(1, cli.port()));
+
+        TestCli.Result start = cli.with(variable, value).run("start", "0");
+
+        assertThat(start.exitCode()).isEqualTo(2);
+        assertThat(start.printed()).contains(variable + " is rejected");
+    }
+
     @Test
     void rejectInvalidSettings() {
         assertThat(cli.with("PROGLOG_ELECTION_TIMEOUT", "soon").run("up"))

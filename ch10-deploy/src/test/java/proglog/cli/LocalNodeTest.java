@@ -85,12 +85,12 @@ final class LocalNodeTest {
 
     @Test
     void itsListenersMoveWithItsPorts() {
-        ClusterPlan plan = withListeners("PLAINTEXT://:9092,SSL://[::1]:9093").withValidListeners();
+        ClusterPlan plan = withListeners("PLAINTEXT://:9092,SSL://[::1]:9093").validated();
 
         assertThat(ClusterPlan.parse(plan.text()).yaml(SECOND))
                 .isEqualTo("kafka-listeners: 'PLAINTEXT://:9102,SSL://[::1]:9103'\n");
         assertThatIllegalArgumentException()
-                .isThrownBy(withListeners("SSL://:9405")::withValidListeners)
+                .isThrownBy(withListeners("SSL://:9405")::validated)
                 .withMessageContaining("PROGLOG_KAFKA_LISTENERS")
                 .withMessageContaining("which kafka-port has too");
     }

@@ -3,15 +3,12 @@ package proglog.cli;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,9 +33,7 @@ import proglog.agent.Setting;
 import proglog.cli.DevSettings.Listener;
 import proglog.grpc.Parts;
 import proglog.kafka.DevListener;
-import proglog.security.CertsCommand;
 import proglog.security.MutualTls;
-import proglog.security.TlsFiles;
 
 /// `proglog dev`: runs one node without security until the process is stopped.
 @Command(
@@ -51,7 +46,8 @@ import proglog.security.TlsFiles;
                     + " no certificate, and every client may do everything.",
             "",
             "Like the image apache/kafka, it takes a broker's settings from variables such as"
-                    + " KAFKA_LISTENERS and KAFKA_NUM_PARTITIONS. It rejects a setting with which"
+                    + " KAFKA_LISTENERS and KAFKA_NUM_PARTITIONS, and in a container also from"
+                    + " /mnt/shared/config/server.properties. It rejects a setting with which"
                     + " Kafka would behave differently.",
             ""
         },
@@ -79,18 +75,6 @@ final class DevCommand implements Callable<Integer> {
             Pattern.compile("sh -c .* (/\\S*testcontainers_start\\.sh)");
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(9_500);
 
-    // The other variables are meant for `serve`, and may name its directory or a public address.
-    private static final List<String> VARIABLES =
-            Stream.of(
-                            Setting.MAX_LOG_COPIES,
-                            Setting.OFFSETS_RETENTION,
-                            Setting.RETAIN_AGE,
-                            Setting.RETAIN_BYTES,
-                            Setting.SEGMENT_BYTES,
-                            Setting.TRANSACTION_MAX_TIMEOUT)
-                    .map(Setting::variable)
-                    .toList();
-
     @Option(
             names = "--port",
             paramLabel = "<port>",
@@ -103,8 +87,9 @@ final class DevCommand implements Callable<Integer> {
             names = {"--data-dir", "--data"},
             paramLabel = "<dir>",
             description =
-                    "Keep the data in this directory. Default: delete the data at the end; in the"
-                            + " image, keep it on a volume.")
+                    "Keep the data in this directory. Default: PROGLOG_DATA_DIR or KAFKA_LOG_DIRS;"
+                            + " without them, delete the data at the end, or in the image keep it on a"
+                            + " volume.")
     private Optional<Path> data = Optional.empty();
 
     @Option(
@@ -136,7 +121,7 @@ final class DevCommand implements Callable<Integer> {
     @Option(names = "--attached", hidden = true)
     private boolean isAttached;
 
-    // For TestBroker: Kafka's settings by their names, in place of the variables.
+    // For TestBroker: Kafka's settings by their names.
     @Option(names = "--override", hidden = true)
     private Map<String, String> overrides = Map.of();
 
@@ -218,15 +203,17 @@ final class DevCommand implements Callable<Integer> {
     /// node's failure.
     CompletableFuture<String> start(Parts parts) throws IOException {
         boolean isContainer = context.variable("PROGLOG_CONTAINER").isPresent();
-        DevAddresses addresses =
-                DevAddresses.of(bind.orElse(isContainer ? "0.0.0.0" : "localhost"), isContainer);
         KafkaVariables given = new KafkaVariables(context.environment());
-        DevSettings kafka =
-                isAttached
-                        ? new DevSettings(overrides, Map.of())
-                        : (script.isPresent() ? given.withScript(script.get()) : given).settings();
+        DevSettings kafka = merged(given, isContainer);
         Map<Setting, String> flags = kafka.flags();
         List<Listener> listeners = listeners(kafka);
+        boolean isOpen = isContainer && !kafka.listensOnlyOnLoopback();
+        DevAddresses addresses =
+                DevAddresses.of(bind.orElse(isOpen ? "0.0.0.0" : "localhost"), isContainer);
+        int usual = context.defaultPort();
+        int rpc = rpcPort.orElse(port.equals(Optional.of(0)) ? 0 : usual);
+        DevVariables variables = variables();
+        variables.requireInEffect(kafka, addresses.bind().getHostAddress(), rpc);
         List<DevListener> sockets = new ArrayList<>();
         for (Listener listener : listeners) {
             sockets.addAll(addresses.sockets(listener));
@@ -235,13 +222,11 @@ final class DevCommand implements Callable<Integer> {
             DevAddresses.requireFree(
                     socket.bind(), isAttached ? "listeners" : "--port or --bind-addr");
         }
-        if (isContainer && data.isEmpty()) {
-            data = volumes.dataDirectory(kafka.logDirectory());
+        if (data.isEmpty()) {
+            data = volumes.choose(variables.dataDirectory(), kafka.logDirectory(), isContainer);
         }
         String clusterId = given.clusterId().orElse(CLUSTER_ID);
-        int usual = context.defaultPort();
-        int rpc = rpcPort.orElse(port.equals(Optional.of(0)) ? 0 : usual);
-        for (boolean mayMove = rpcPort.isEmpty(); ; mayMove = false) {
+        for (boolean mayMove = rpcPort.isEmpty() && !variables.namesAPort(); ; mayMove = false) {
             rpc = portOrFree("--rpc-port", rpc, ADMIN_OFFSET);
             try {
                 CompletableFuture<String> failure =
@@ -256,6 +241,31 @@ final class DevCommand implements Callable<Integer> {
                 rpc = 0; // a cluster of `up` has the usual ports, or another `dev`
             }
         }
+    }
+
+    // As in the image apache/kafka, a variable overrides the file.
+    private DevSettings merged(KafkaVariables given, boolean isContainer) throws IOException {
+        DevSettings all =
+                (isContainer ? new MountedSettings(volumes.root()).read() : DevSettings.NONE)
+                        .with((script.isPresent() ? given.withScript(script.get()) : given).settings())
+                        .with(new DevSettings(overrides, Map.of()));
+        if (isAttached && all.logDirectory().isPresent()) {
+            throw new IllegalArgumentException(
+                    "log.dirs and log.dir are rejected: a test broker deletes its data when it is"
+                            + " closed; remove them, or run proglog dev --data-dir");
+        }
+        return all;
+    }
+
+    private DevVariables variables() {
+        return DevVariables.of(
+                context,
+                Map.of(
+                        Setting.DATA_DIR, data,
+                        Setting.BIND_ADDR, bind,
+                        Setting.RPC_PORT, rpcPort,
+                        Setting.KAFKA_PORT, port,
+                        Setting.ADVERTISE_KAFKA_ADDR, advertised));
     }
 
     private List<Listener> listeners(DevSettings kafka) {
@@ -295,10 +305,9 @@ final class DevCommand implements Callable<Integer> {
                                 : DevDirectory.temporary(
                                         Path.of(System.getProperty("java.io.tmpdir"))),
                         DevDirectory::close);
-        Path certificates = directory.path().resolve(".proglog-dev-certs");
         CompletableFuture<MutualTls> peer = // a quarter of the start, so it gets a thread
                 parts.add(
-                        CompletableFuture.supplyAsync(() -> certify(certificates)),
+                        CompletableFuture.supplyAsync(new DevCertificates(directory)::make),
                         making -> making.handle((_, _) -> true).join());
         Map<Setting, String> flags = new EnumMap<>(ofKafka);
         flags.put(Setting.NODE_NAME, NODE);
@@ -312,29 +321,8 @@ final class DevCommand implements Callable<Integer> {
         flags.put(Setting.RPC_PORT, String.valueOf(rpc));
         flags.put(Setting.ADMIN_PORT, String.valueOf(rpc + ADMIN_OFFSET));
         flags.put(Setting.RAFT_PORT, String.valueOf(FreePorts.row(1).getFirst()));
-        Map<String, String> variables = new HashMap<>(context.environment());
-        variables.keySet().retainAll(VARIABLES);
         return DevNode.start(
-                Configuration.withoutFile(flags, variables), peer, sockets, clusterId, parts);
-    }
-
-    // The Raft port always has TLS. Only this node calls it, so the keys stay only in memory.
-    private static MutualTls certify(Path directory) {
-        try {
-            DevDirectory.delete(directory);
-            StringWriter said = new StringWriter();
-            PrintWriter writer = new PrintWriter(said, true);
-            var certs = CertsCommand.commandLine().setOut(writer).setErr(writer);
-            if (certs.execute("--dir", directory.toString()) != ExitCode.OK) {
-                throw new IOException(said.toString());
-            }
-            MutualTls tls = MutualTls.open(TlsFiles.in(directory, "peer"));
-            tls.close(); // which only stops reloading the files
-            DevDirectory.delete(directory);
-            return tls;
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+                Configuration.withoutFile(flags, variables().ofTheNode()), peer, sockets, clusterId, parts);
     }
 
     private void describe(
@@ -351,7 +339,7 @@ final class DevCommand implements Callable<Integer> {
                             + " that reaches it may do everything%n",
                     addresses.bind().getHostAddress());
         }
-        kafka.notices(addresses.isContainer(), data)
+        kafka.notices(addresses.isContainer())
                 .forEach(line -> err.println("proglog: " + line));
         List<String> misleading =
                 Stream.of("PROGLOG_ADDR", "PROGLOG_CERTS")

@@ -27,7 +27,7 @@ record DevDirectory(Path path, FileChannel marker, boolean isTemporary) implemen
 
     /// Opens `path`, which must be missing, empty, or of an earlier `proglog dev`.
     static DevDirectory kept(Path path) throws IOException {
-        if (Files.exists(path) && !Files.exists(path.resolve(MARKER)) && !isEmpty(path)) {
+        if (Files.exists(path) && !isMarked(path) && !isEmpty(path)) {
             throw new IOException(
                     "%s has files that proglog dev has not made, and would be open to every client; name an empty directory"
                             .formatted(path));
@@ -35,6 +35,11 @@ record DevDirectory(Path path, FileChannel marker, boolean isTemporary) implemen
         FileChannel marker = lock(Files.createDirectories(path));
         marker.truncate(0).force(true);
         return new DevDirectory(path, marker, false);
+    }
+
+    /// Whether `path` is the directory of an earlier `proglog dev`.
+    static boolean isMarked(Path path) {
+        return Files.exists(path.resolve(MARKER));
     }
 
     private static boolean isEmpty(Path path) throws IOException {

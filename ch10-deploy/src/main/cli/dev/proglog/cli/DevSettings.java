@@ -27,6 +27,8 @@ import proglog.named.Transactions;
 /// @param spellings how messages name a setting, if not by Kafka's name
 record DevSettings(Map<String, String> values, Map<String, String> spellings) {
 
+    static final DevSettings NONE = new DevSettings(Map.of(), Map.of());
+
     static final int KAFKA_PORT = 9092;
 
     private static final String LISTENERS = "listeners";
@@ -63,6 +65,16 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
         Listener(int port, Optional<HostPort> advertised) {
             this("PLAINTEXT", port, advertised);
         }
+    }
+
+    /// These settings, overridden by `later` ones.
+    DevSettings with(DevSettings later) {
+        Map<String, String> merged = new HashMap<>(values);
+        merged.putAll(later.values);
+        Map<String, String> names = new HashMap<>(spellings);
+        names.keySet().removeAll(later.values.keySet());
+        names.putAll(later.spellings);
+        return new DevSettings(merged, names);
     }
 
     /// The settings of the node. Rejects all refused settings in one message.
@@ -137,17 +149,14 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
                 .map(Path::of);
     }
 
-    /// The lines for the start of a node with the directory `data`. Outside a container, an unknown
-    /// variable belongs to another program.
-    List<String> notices(boolean isContainer, Optional<Path> data) {
-        boolean usesLogDirectory = data.map(Path::getParent).equals(logDirectory());
+    /// The lines for the start of a node. Outside a container, an unknown variable belongs to
+    /// another program.
+    List<String> notices(boolean isContainer) {
         Predicate<String> isIdle =
                 name ->
-                        name.matches("log\\.dirs?")
-                                ? !usesLogDirectory
-                                : Treatment.of(name)
-                                        .map(Treatment.Harmless.class::isInstance)
-                                        .orElse(isContainer);
+                        Treatment.of(name)
+                                .map(Treatment.Harmless.class::isInstance)
+                                .orElse(isContainer);
         List<String> idle =
                 values.keySet().stream().filter(isIdle).map(this::spelled).sorted().toList();
         List<String> lines = new ArrayList<>();
@@ -175,15 +184,12 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
         if (bound.isEmpty()) {
             return ofOldBroker();
         }
-        List<String> controllers = words(value("controller.listener.names").orElse("CONTROLLER"));
-        Predicate<String> isForClients =
-                name -> controllers.stream().noneMatch(name::equalsIgnoreCase);
         Stream.concat(bound.keySet().stream(), advertised.keySet().stream())
-                .filter(isForClients)
+                .filter(this::isForClients)
                 .forEach(this::requirePlaintext);
         List<Listener> listeners =
                 bound.values().stream()
-                        .filter(address -> isForClients.test(address.name()))
+                        .filter(address -> isForClients(address.name()))
                         .map(address ->
                                 new Listener(
                                         address.name(),
@@ -197,6 +203,22 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
                     spelled(LISTENERS) + " has only a controller, which proglog dev does not need");
         }
         return listeners;
+    }
+
+    /// Whether the setting `listeners` keeps all clients of other machines out.
+    boolean listensOnlyOnLoopback() {
+        List<String> hosts =
+                addresses(LISTENERS).values().stream()
+                        .filter(address -> isForClients(address.name()))
+                        .map(ListenerAddress::host)
+                        .toList();
+        return !hosts.isEmpty()
+                && hosts.stream().allMatch(host -> host.matches("(?i)localhost|127\\.0\\.0\\.1|::1"));
+    }
+
+    private boolean isForClients(String listener) {
+        return words(value("controller.listener.names").orElse("CONTROLLER")).stream()
+                .noneMatch(listener::equalsIgnoreCase);
     }
 
     // Before Kafka 3, a host and a port could take the place of the advertised listeners.
@@ -251,7 +273,8 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
         return Optional.ofNullable(values.get(name));
     }
 
-    private String spelled(String name) {
+    /// How a message names the setting `name`.
+    String spelled(String name) {
         return spellings.getOrDefault(name, name);
     }
 

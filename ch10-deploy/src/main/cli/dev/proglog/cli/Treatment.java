@@ -18,6 +18,9 @@ sealed interface Treatment {
     /// The setting has the effect that it has in Kafka.
     record Applied() implements Treatment {}
 
+    /// The node does at least what the setting asks for, whatever its value.
+    record Met() implements Treatment {}
+
     /// The setting has no effect, and no program notices that.
     record Harmless() implements Treatment {}
 
@@ -68,6 +71,7 @@ sealed interface Treatment {
     private static Treatment below(String heading, String accepted) {
         return switch (heading) {
             case "applied" -> new Applied();
+            case "met" -> new Met();
             case "harmless" -> new Harmless();
             default -> new Refused(accepted, heading.substring("refused: ".length()));
         };

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "0:it runs",
             "1:a port is in use, or the node cannot start",
-            "2:wrong usage, no such node"
+            "2:wrong usage, no such node, or a variable with another setting than the cluster's"
         },
         footerHeading = "%nExamples:%n",
         footer = {"  ./proglog start 0", "  ./proglog start node-2"})
@@ -32,6 +32,7 @@ final class StartCommand extends LocalCommand {
     public Integer call() throws IOException, InterruptedException {
         LocalNode node = node(which);
         try (ClusterLock _ = ClusterLock.acquire(directory(), err())) {
+            ClusterVariables.of(context(), Optional.empty()).requireInEffect(plan());
             if (RunningNode.find(node).isPresent()) {
                 out().println(node.name() + " is running already");
                 return ExitCode.OK;

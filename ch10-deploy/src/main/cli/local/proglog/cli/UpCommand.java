@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
 import proglog.agent.Restore;
 import proglog.agent.Setting;
-import proglog.agent.SettingType;
 import proglog.consensus.EngineKind;
 import proglog.grpc.WaitNotice;
 import proglog.security.CertsCommand;
@@ -33,16 +31,9 @@ import proglog.security.CertsCommand;
                     + " PROGLOG_PORT is the cluster's first port. An existing cluster"
                     + " keeps its data, even if its ports change. PROGLOG_ENGINE is the"
                     + " Raft implementation of a new cluster: jraft, atomix or course."
-                    + " These variables apply to all nodes, and the cluster remembers"
-                    + " them: PROGLOG_ELECTION_TIMEOUT, PROGLOG_SEGMENT_BYTES,"
-                    + " PROGLOG_SNAPSHOT_BYTES, PROGLOG_RETAIN_BYTES, PROGLOG_RETAIN_AGE,"
-                    + " PROGLOG_MAX_LOG_COPIES, PROGLOG_KAFKA_PLAINTEXT,"
-                    + " PROGLOG_KAFKA_LISTENERS, PROGLOG_KAFKA_ADVERTISED_LISTENERS,"
-                    + " PROGLOG_KAFKA_PROTOCOL_MAP, PROGLOG_KAFKA_SSL_CLIENT_AUTH,"
-                    + " PROGLOG_KAFKA_SSL_ENABLED_PROTOCOLS, PROGLOG_TRANSACTION_MAX_TIMEOUT,"
-                    + " PROGLOG_OFFSETS_RETENTION,"
-                    + " PROGLOG_KAFKA_AUTO_CREATE, PROGLOG_OTLP_ENDPOINT,"
-                    + " PROGLOG_TRACE_RATIO, PROGLOG_TRACE_PRODUCE. A new cluster creates"
+                    + " The variables of a node's settings, such as PROGLOG_RETAIN_AGE, apply to all"
+                    + " nodes, and the cluster remembers them. Those that name a node, an address"
+                    + " or a file are rejected. A new cluster creates"
                     + " Kafka topics on first use, unless PROGLOG_KAFKA_AUTO_CREATE is 0."
                     + " The ports of listeners are those of the first node, and 10 higher on each"
                     + " further one."
@@ -52,7 +43,7 @@ import proglog.security.CertsCommand;
             "0:all nodes have joined and know the leader",
             "1:a port is in use, the directory has other files, the backup cannot be restored,"
                     + " or a node cannot start; no node was left running",
-            "2:wrong usage"
+            "2:wrong usage, or a rejected setting"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -105,7 +96,9 @@ final class UpCommand extends LocalCommand {
         try (ClusterLock _ = ClusterLock.acquire(directory(), err())) {
             files.mark(); // again, in case this has waited for `down --delete`
             Optional<ClusterPlan> existing = directory().plan();
-            ClusterPlan plan = wanted(existing);
+            ClusterVariables variables = ClusterVariables.of(context(), zones);
+            ClusterPlan plan = wanted(existing, variables);
+            variables.requireInEffect(plan);
             List<LocalNode> down = new ArrayList<>(directory().nodes(plan));
             for (RunningNode running : RunningNode.findAll(directory().nodes(plan))) {
                 down.remove(running.node());
@@ -137,10 +130,10 @@ final class UpCommand extends LocalCommand {
         }
     }
 
-    private ClusterPlan wanted(Optional<ClusterPlan> existing) throws IOException {
+    private ClusterPlan wanted(Optional<ClusterPlan> existing, ClusterVariables variables) throws IOException {
         Optional<Integer> port = context().variable("PROGLOG_PORT").map(this::number);
-        Optional<EngineKind> engine = context().variable("PROGLOG_ENGINE").map(EngineKind::of);
-        Map<Setting, String> settings = settings();
+        Optional<EngineKind> engine = variables.engine();
+        Map<Setting, String> settings = variables.settings();
         if (existing.isEmpty()) {
             if (engine.orElse(EngineKind.JRAFT) == EngineKind.JRAFT) {
                 settings.putIfAbsent(
@@ -151,7 +144,7 @@ final class UpCommand extends LocalCommand {
                             port.orElse(CommandContext.DEFAULT_PORT),
                             engine.orElse(EngineKind.JRAFT),
                             settings)
-                    .withValidListeners();
+                    .validated();
         }
         ClusterPlan there = existing.get();
         require(
@@ -188,7 +181,7 @@ final class UpCommand extends LocalCommand {
         wantedSettings.putAll(settings);
         ClusterPlan wanted =
                 new ClusterPlan(wantedNodes, wantedPort, there.engine(), wantedSettings)
-                        .withValidListeners();
+                        .validated();
         require(
                 running(there).stream()
                         .allMatch(node -> wanted.yaml(node).equals(there.yaml(node))),
@@ -211,35 +204,6 @@ final class UpCommand extends LocalCommand {
         }
         return ClusterMembers.ask(directory(), there, running.getFirst())
                 .areAmong(running.stream().map(LocalNode::name).toList());
-    }
-
-    private Map<Setting, String> settings() {
-        Map<Setting, String> settings = new HashMap<>();
-        for (Setting setting : ClusterPlan.SETTINGS) {
-            boolean isZone = setting == Setting.ZONE;
-            zones.filter(_ -> isZone)
-                    .or(() -> variable(setting))
-                    .ifPresent(value -> {
-                        String[] each = isZone ? value.split(",", -1) : new String[] {value};
-                        if (!Arrays.stream(each).allMatch(setting.type()::accepts)) {
-                            throw new IllegalArgumentException(
-                                    "%s is '%s', must be %s"
-                                            .formatted(
-                                                    isZone ? "a zone" : setting.variable(),
-                                                    value,
-                                                    setting.type().expected()));
-                        }
-                        settings.put(setting, value);
-                    });
-        }
-        return settings;
-    }
-
-    // An empty list counts, because it is the only way to remove the listeners that a cluster has.
-    private Optional<String> variable(Setting setting) {
-        return setting.type() == SettingType.LIST
-                ? Optional.ofNullable(context().environment().get(setting.variable()))
-                : context().variable(setting.variable());
     }
 
     private void require(boolean holds, ClusterPlan there, String advice) {

@@ -32,6 +32,12 @@ record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> 
     static final Set<Setting> SETTINGS =
             Set.of(
                     Setting.ZONE,
+                    Setting.ADMIN_OPEN,
+                    Setting.ADMIN_TRUST_LOCAL,
+                    Setting.REPLACE_AFTER,
+                    Setting.CATCH_UP_RATE,
+                    Setting.DRAIN_DELAY,
+                    Setting.KAFKA_SETTINGS,
                     Setting.ELECTION_TIMEOUT,
                     Setting.SEGMENT_BYTES,
                     Setting.SNAPSHOT_BYTES,
@@ -142,25 +148,26 @@ record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, String> 
                 .collect(Collectors.joining(","));
     }
 
-    /// This plan, unless the first node would reject its listeners.
-    ClusterPlan withValidListeners() {
+    /// This plan, unless the first node would reject its settings.
+    ClusterPlan validated() {
         Map<String, String> variables = new HashMap<>();
-        settings.forEach((setting, value) -> {
-            if (setting.key().startsWith("kafka-")) {
-                variables.put(setting.variable(), value);
-            }
-        });
-        LocalNode first = new LocalNode(Path.of(""), 0, port);
-        Map<Setting, String> flags =
-                Map.of(
-                        Setting.ENGINE, engine.toString(),
-                        Setting.RPC_PORT, String.valueOf(port),
-                        Setting.GOSSIP_PORT, String.valueOf(port + 1),
-                        Setting.RAFT_PORT, String.valueOf(port + 2),
-                        Setting.ADMIN_PORT, String.valueOf(first.adminPort()),
-                        Setting.KAFKA_PORT, String.valueOf(servesKafka() ? first.kafkaPort() : 0));
-        var _ = AgentConfig.of(Configuration.withoutFile(flags, variables));
+        settings.forEach((setting, value) -> variables.put(setting.variable(), value));
+        variables.remove(Setting.ZONE.variable()); // a list of them
+        var _ = AgentConfig.of(Configuration.withoutFile(ofFirstNode(), variables));
         return this;
+    }
+
+    /// The engine, the address and the ports of the first node.
+    Map<Setting, String> ofFirstNode() {
+        LocalNode first = new LocalNode(Path.of(""), 0, port);
+        return Map.of(
+                Setting.ENGINE, engine.toString(),
+                Setting.BIND_ADDR, LocalNode.HOST,
+                Setting.RPC_PORT, String.valueOf(port),
+                Setting.GOSSIP_PORT, String.valueOf(port + 1),
+                Setting.RAFT_PORT, String.valueOf(port + 2),
+                Setting.ADMIN_PORT, String.valueOf(first.adminPort()),
+                Setting.KAFKA_PORT, String.valueOf(servesKafka() ? first.kafkaPort() : 0));
     }
 
     private static String lines(

@@ -56,8 +56,7 @@ record NodeLauncher(Path java, List<Path> flags, String classPath, Optional<Path
     /// @param ticket lets the node lock its [PidFile]
     Process start(LocalNode node, String ticket) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command(node, ticket));
-        // Variables of the shell are for commands typed there. The node's settings come from its
-        // file.
+        // The node's settings come from its file, into which `up` has written these variables.
         builder.environment().keySet().removeIf(NodeLauncher::isSetting);
         return builder.directory(node.folder().toFile())
                 .redirectErrorStream(true)

@@ -2,9 +2,13 @@ package proglog.cli;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import proglog.agent.Configuration;
+import proglog.agent.Setting;
+import proglog.agent.SettingType;
 import proglog.grpc.Terminal;
 
 /// The environment and standard streams of a command. Immutable.
@@ -23,6 +27,23 @@ record CommandContext(Map<String, String> environment, Terminal terminal) {
     /// The value of a variable; an empty value counts as unset.
     Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    /// The settings of a node that variables give, in a new map. Rejects a misspelled variable. An
+    /// empty value counts only for a list, which cannot be emptied otherwise.
+    Map<Setting, String> settings() {
+        Map<Setting, String> settings = new EnumMap<>(Setting.class);
+        Map<String, String> others = new HashMap<>(environment);
+        for (Setting setting : Setting.values()) {
+            String value = others.remove(setting.variable());
+            if (value != null
+                    && (!value.isEmpty() || setting.type() == SettingType.LIST)
+                    && !value.startsWith("tcp://")) { // Kubernetes names a service's port so
+                settings.put(setting, value);
+            }
+        }
+        var _ = Configuration.withoutFile(Map.of(), others);
+        return settings;
     }
 
     /// The port that commands call on this machine while no local cluster runs.
