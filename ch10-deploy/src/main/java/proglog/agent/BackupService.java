@@ -52,7 +52,11 @@ final class BackupService extends AgentImplBase {
     static BackupService open(Consensus<?> consensus, Path directory) throws IOException {
         try (var left = Files.newDirectoryStream(directory, FOLDER + "*")) {
             for (Path folder : left) {
-                DurableFiles.deleteDirectory(folder);
+                // A user's backup-monday.gz or backup-20270104 lacks the long random number.
+                if (String.valueOf(folder.getFileName()).matches(FOLDER + "\\d{15,20}")
+                        && Files.isDirectory(folder)) {
+                    DurableFiles.deleteDirectory(folder);
+                }
             }
         }
         return new BackupService(consensus, directory, Optional.empty());

@@ -142,10 +142,14 @@ final class BackupTest {
         backUp(agent, "root");
         assertThat(data).isDirectoryNotContaining("glob:**/backup-*");
 
-        Path left = Files.createDirectory(data.resolve("backup-left")); // by a process that died
+        // by a process that died
+        Path left = Files.createDirectory(data.resolve("backup-9143762205518830417"));
+        Path file = Files.createFile(data.resolve("backup-monday.gz"));
+        Path dated = Files.createDirectory(data.resolve("backup-20270104093000"));
         Files.writeString(left.resolve("state"), "");
         var _ = BackupService.open(agent.log().consensus(), data);
         assertThat(left).doesNotExist();
+        assertThat(List.of(file, dated)).allMatch(Files::exists);
     }
 
     @Test

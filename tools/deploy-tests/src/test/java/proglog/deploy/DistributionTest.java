@@ -116,7 +116,12 @@ final class DistributionTest {
         machine.run("dpkg -r proglog");
         machine.run("test ! -e /usr/lib/proglog && test -d /var/lib/proglog/data/log");
 
-        machine.run("dpkg -P proglog");
+        assertThat(machine.run("dpkg -P proglog")).contains("the data stays in /var/lib/proglog");
+        machine.run("test ! -e /etc/proglog/proglog.yaml && dpkg -i /files/proglog_*.deb");
+        assertThat(withNode("proglog consume --addr proglog:///127.0.0.1:8400").strip())
+                .isEqualTo("kept");
+
+        machine.run("rm -r /var/lib/proglog /etc/proglog/certs && dpkg -P proglog");
         assertThat(machine.run("find /etc /usr /var -name '*proglog*'")).isEmpty();
         assertThat(machine.run("cat /etc/passwd /etc/group")).doesNotContain("proglog");
     }

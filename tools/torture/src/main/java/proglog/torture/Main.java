@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -139,9 +140,17 @@ public final class Main implements Callable<Integer> {
     }
 
     private Path directory() throws IOException {
-        return keep == null
-                ? Files.createTempDirectory("torture").toRealPath()
-                : Files.createDirectories(keep).toRealPath();
+        if (keep == null) {
+            return Files.createTempDirectory("torture").toRealPath();
+        }
+        // A run overwrites its files, and wipes the directories of its nodes.
+        try (Stream<Path> files = Files.list(Files.createDirectories(keep))) {
+            if (files.anyMatch(file -> !file.endsWith("lost+found"))) {
+                throw new IllegalArgumentException(
+                        "%s has other files; give --keep a new or empty directory".formatted(keep));
+            }
+        }
+        return keep.toRealPath();
     }
 
     private void print(TortureReport report) {
