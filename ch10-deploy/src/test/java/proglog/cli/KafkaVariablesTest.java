@@ -222,9 +222,7 @@ final class KafkaVariablesTest {
 
     @Test
     void warnsOfAnUnknownNameThatNoVariableHasGiven() {
-        assertThat(
-                        new DevSettings(Map.of("num.partitons", "3"), Map.of())
-                                .notices(false))
+        assertThat(new DevSettings(Map.of("num.partitons", "3"), Map.of()).notices(false))
                 .containsExactly("warning: Kafka 4 has no setting 'num.partitons'");
     }
 
@@ -234,10 +232,7 @@ final class KafkaVariablesTest {
 
         assertThat(settings.flags().get(Setting.KAFKA_SETTINGS))
                 .contains("message.max.bytes=16777216");
-        assertThat(settings.notices(true))
-                .singleElement()
-                .asString()
-                .contains("16 MiB");
+        assertThat(settings.notices(true)).singleElement().asString().contains("16 MiB");
     }
 
     @Test

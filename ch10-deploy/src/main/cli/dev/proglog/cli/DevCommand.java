@@ -88,8 +88,8 @@ final class DevCommand implements Callable<Integer> {
             paramLabel = "<dir>",
             description =
                     "Keep the data in this directory. Default: PROGLOG_DATA_DIR or KAFKA_LOG_DIRS;"
-                            + " without them, delete the data at the end, or in the image keep it on a"
-                            + " volume.")
+                        + " without them, delete the data at the end, or in the image keep it on a"
+                        + " volume.")
     private Optional<Path> data = Optional.empty();
 
     @Option(
@@ -247,7 +247,9 @@ final class DevCommand implements Callable<Integer> {
     private DevSettings merged(KafkaVariables given, boolean isContainer) throws IOException {
         DevSettings all =
                 (isContainer ? new MountedSettings(volumes.root()).read() : DevSettings.NONE)
-                        .with((script.isPresent() ? given.withScript(script.get()) : given).settings())
+                        .with(
+                                (script.isPresent() ? given.withScript(script.get()) : given)
+                                        .settings())
                         .with(new DevSettings(overrides, Map.of()));
         if (isAttached && all.logDirectory().isPresent()) {
             throw new IllegalArgumentException(
@@ -322,7 +324,11 @@ final class DevCommand implements Callable<Integer> {
         flags.put(Setting.ADMIN_PORT, String.valueOf(rpc + ADMIN_OFFSET));
         flags.put(Setting.RAFT_PORT, String.valueOf(FreePorts.row(1).getFirst()));
         return DevNode.start(
-                Configuration.withoutFile(flags, variables().ofTheNode()), peer, sockets, clusterId, parts);
+                Configuration.withoutFile(flags, variables().ofTheNode()),
+                peer,
+                sockets,
+                clusterId,
+                parts);
     }
 
     private void describe(
@@ -339,8 +345,7 @@ final class DevCommand implements Callable<Integer> {
                             + " that reaches it may do everything%n",
                     addresses.bind().getHostAddress());
         }
-        kafka.notices(addresses.isContainer())
-                .forEach(line -> err.println("proglog: " + line));
+        kafka.notices(addresses.isContainer()).forEach(line -> err.println("proglog: " + line));
         List<String> misleading =
                 Stream.of("PROGLOG_ADDR", "PROGLOG_CERTS")
                         .filter(name -> context.variable(name).isPresent())

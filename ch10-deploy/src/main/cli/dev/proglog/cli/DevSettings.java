@@ -213,7 +213,8 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
                         .map(ListenerAddress::host)
                         .toList();
         return !hosts.isEmpty()
-                && hosts.stream().allMatch(host -> host.matches("(?i)localhost|127\\.0\\.0\\.1|::1"));
+                && hosts.stream()
+                        .allMatch(host -> host.matches("(?i)localhost|127\\.0\\.0\\.1|::1"));
     }
 
     private boolean isForClients(String listener) {

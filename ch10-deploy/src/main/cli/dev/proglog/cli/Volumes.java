@@ -32,7 +32,9 @@ record Volumes(Path root) {
     Optional<Path> choose(Optional<Path> own, Optional<Path> logs, boolean isContainer)
             throws IOException {
         if (!isContainer) {
-            return own.isPresent() || logs.isEmpty() ? own : Optional.of(ownPart(logs.get(), false));
+            return own.isPresent() || logs.isEmpty()
+                    ? own
+                    : Optional.of(ownPart(logs.get(), false));
         }
         Optional<Path> chosen = own.isPresent() ? own : dataDirectory(logs);
         // Earlier versions read neither the variable nor the file.
@@ -45,15 +47,17 @@ record Volumes(Path root) {
             throw new IOException(
                     "%s would hide the data in %s; remove that setting, or move the data to %s"
                             .formatted(
-                                    own.isPresent() ? "PROGLOG_DATA_DIR" : "log.dirs in server.properties",
+                                    own.isPresent()
+                                            ? "PROGLOG_DATA_DIR"
+                                            : "log.dirs in server.properties",
                                     usual,
                                     chosen.orElse(usual)));
         }
         return chosen;
     }
 
-    /// The data directory of a container: on the volume of Kafka's log directory, or else on the image's own.
-    /// Empty if the container has no place for it.
+    /// The data directory of a container: on the volume of Kafka's log directory, or else on the
+    /// image's own. Empty if the container has no place for it.
     ///
     /// @param named the log directory, if a setting names one
     Optional<Path> dataDirectory(Optional<Path> named) throws IOException {
@@ -92,7 +96,9 @@ record Volumes(Path root) {
                     "%s has Kafka's data, which proglog dev cannot read; %s"
                             .formatted(
                                     logs,
-                                    isContainer ? "mount a new volume there, or at /" + OWN : elsewhere));
+                                    isContainer
+                                            ? "mount a new volume there, or at /" + OWN
+                                            : elsewhere));
         }
         try {
             return Files.createDirectories(logs.resolve("proglog"));
@@ -101,7 +107,8 @@ record Volumes(Path root) {
                     isContainer
                             ? "the container's user cannot write to %s; mount the volume at /%s instead, or give it to that user"
                                     .formatted(logs, OWN)
-                            : "cannot write to Kafka's log directory %s; %s".formatted(logs, elsewhere),
+                            : "cannot write to Kafka's log directory %s; %s"
+                                    .formatted(logs, elsewhere),
                     failure);
         }
     }

@@ -26,17 +26,15 @@ import proglog.security.CertsCommand;
 @Command(
         name = "up",
         description = {
-            "Starts a cluster on this machine: one process for each node, with"
-                    + " mutual TLS, an ACL, a console and a port for Kafka's clients."
-                    + " PROGLOG_PORT is the cluster's first port. An existing cluster"
-                    + " keeps its data, even if its ports change. PROGLOG_ENGINE is the"
-                    + " Raft implementation of a new cluster: jraft, atomix or course."
-                    + " The variables of a node's settings, such as PROGLOG_RETAIN_AGE, apply to all"
-                    + " nodes, and the cluster remembers them. Those that name a node, an address"
-                    + " or a file are rejected. A new cluster creates"
-                    + " Kafka topics on first use, unless PROGLOG_KAFKA_AUTO_CREATE is 0."
-                    + " The ports of listeners are those of the first node, and 10 higher on each"
-                    + " further one."
+            "Starts a cluster on this machine: one process for each node, with mutual TLS, an ACL,"
+                + " a console and a port for Kafka's clients. PROGLOG_PORT is the cluster's first"
+                + " port. An existing cluster keeps its data, even if its ports change."
+                + " PROGLOG_ENGINE is the Raft implementation of a new cluster: jraft, atomix or"
+                + " course. The variables of a node's settings, such as PROGLOG_RETAIN_AGE, apply"
+                + " to all nodes, and the cluster remembers them. Those that name a node, an"
+                + " address or a file are rejected. A new cluster creates Kafka topics on first"
+                + " use, unless PROGLOG_KAFKA_AUTO_CREATE is 0. The ports of listeners are those of"
+                + " the first node, and 10 higher on each further one."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -130,7 +128,8 @@ final class UpCommand extends LocalCommand {
         }
     }
 
-    private ClusterPlan wanted(Optional<ClusterPlan> existing, ClusterVariables variables) throws IOException {
+    private ClusterPlan wanted(Optional<ClusterPlan> existing, ClusterVariables variables)
+            throws IOException {
         Optional<Integer> port = context().variable("PROGLOG_PORT").map(this::number);
         Optional<EngineKind> engine = variables.engine();
         Map<Setting, String> settings = variables.settings();

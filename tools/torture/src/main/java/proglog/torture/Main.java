@@ -66,8 +66,8 @@ public final class Main implements Callable<Integer> {
             names = "--keep",
             paramLabel = "<dir>",
             description =
-                    "Directory for the history and the server logs. By default these files are kept"
-                            + " only if a guarantee was violated.")
+                    "A new or empty directory for the history and the server logs. By default these"
+                        + " files are kept only if a guarantee was violated.")
     private @Nullable Path keep;
 
     private final UnaryOperator<TortureSettings> change;

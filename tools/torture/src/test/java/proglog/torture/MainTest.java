@@ -2,8 +2,13 @@ package proglog.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -44,5 +49,12 @@ final class MainTest {
 
         assertThat(command.execute(options.split(" "))).isEqualTo(2);
         assertThat(logFile.toString()).contains(reason);
+    }
+
+    @Test
+    void takesNoDirectoryWithOtherFiles(@TempDir Path directory) throws IOException {
+        Files.createFile(directory.resolve("notes"));
+
+        rejectsInvalidOptions("--keep " + directory, "has other files");
     }
 }
