@@ -1,6 +1,7 @@
 # Three nodes on one machine. Create certificates, then start them:
 #   ./proglog certs --dir ch10-deploy/certs --host node-0 --host node-1 --host node-2
-#   chmod a+r ch10-deploy/certs/{server,peer}-key.pem      (the nodes run as another user)
+#   sudo chgrp 10001 ch10-deploy/certs/{server,peer}-key.pem      (the nodes' group; not with Docker Desktop)
+#   chmod g+r ch10-deploy/certs/{server,peer}-key.pem
 #   docker compose -f ch10-deploy/compose.yaml up -d --wait
 # docker-compose 1.29 works, too, but without --wait.
 # With PROGLOG_KAFKA_LISTENERS=PLAINTEXT://:9092, Kafka's clients in other containers of this network use proglog:9092,

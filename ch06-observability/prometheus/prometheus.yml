@@ -1,4 +1,5 @@
 # Scrapes a Proglog server on this machine: prometheus --config.file=prometheus.yml
+# A node of chapter 10 needs a credential: see docs/guides/monitor.md.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

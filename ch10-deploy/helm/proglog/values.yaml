@@ -1,4 +1,5 @@
-# Number of nodes. Use an odd number: 3 nodes tolerate one failure, 5 tolerate two.
+# Number of nodes, 3 or more to tolerate a failure. A topic has three replicas, and so tolerates one failure however many
+# nodes there are; more nodes add capacity. Use an odd number.
 replicaCount: 3
 
 image:
@@ -87,6 +88,11 @@ console:
   host: 127.0.0.1
   port: 8403
 
+# A Secret with the keys console-token, which acts as config.admin-token-principal (root), and metrics-token, which reads
+# only health and metrics. Default: the chart creates <release>-tokens. Name your own if you deploy the output of
+# `helm template`, which has new tokens each time.
+tokensSecretName: ""
+
 persistence:
   size: 10Gi # cannot be changed here later; docs/guides/run-on-kubernetes.md explains how to enlarge volumes
   storageClass: "" # the cluster's default
@@ -133,7 +139,7 @@ networkPolicy:
   clients: []
   # Peers that may connect to kafka.plain. Empty allows the clients above or, if that is empty too, all pods of the cluster.
   plainClients: []
-  # Peers that may read metrics and health. Empty allows all peers in the cluster's network.
+  # Peers that may connect to the admin port and the probe port. Empty allows all. Metrics always need a credential.
   monitoring: []
 
 # A ServiceMonitor for the Prometheus operator, with rules and alerts.

@@ -42,6 +42,11 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | quote }}
 {{ include "proglog.nodes" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
+{{/* The Secret with console-token and metrics-token. */}}
+{{- define "proglog.tokens" -}}
+{{ default (printf "%s-tokens" (include "proglog.fullname" .)) .Values.tokensSecretName }}
+{{- end }}
+
 {{/* A number or a text as it was meant: Helm knows a large number as 1e+11, which nobody else reads. */}}
 {{- define "proglog.value" -}}
 {{- if not (kindIs "float64" .) }}{{ toJson . }}{{ else if eq (floor .) . }}{{ int64 . }}{{ else }}{{ toJson . }}{{ end }}
@@ -99,7 +104,6 @@ rpc-port: 8400
 gossip-port: 8401
 raft-port: 8402
 admin-port: 8403
-admin-open: true
 {{- if .kafka.enabled }}
 kafka-port: {{ include "proglog.tlsPort" $root }}
 {{- if and .perPodService.enabled (ne (int (include "proglog.tlsPort" $root)) (int .kafka.port)) }}

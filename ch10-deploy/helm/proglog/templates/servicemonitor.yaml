@@ -16,6 +16,17 @@ spec:
   endpoints:
     - port: admin
       path: /metrics
+      scheme: https
+      authorization:
+        credentials: {name: {{ include "proglog.tokens" . | quote }}, key: metrics-token}
+      tlsConfig:
+        serverName: {{ include "proglog.fullname" . }}-0.{{ include "proglog.domain" . }} # all nodes have one certificate
+        ca:
+          {{- if .Values.certificates.certManager.enabled }}
+          secret: {name: {{ include "proglog.fullname" . }}-server, key: ca.crt}
+          {{- else }}
+          secret: {name: {{ .Values.certificates.secretName | quote }}, key: ca.pem}
+          {{- end }}
       interval: {{ .Values.serviceMonitor.interval }}
       relabelings:
         - targetLabel: job # the name that rules and dashboard use; the operator's default is the Service's name

@@ -62,6 +62,11 @@ spec:
                   fieldPath: metadata.name
             - name: PROGLOG_CONFIG_FILE
               value: /etc/proglog/config/$(POD_NAME).yaml
+            # Not in the settings file, where an earlier image would reject them.
+            - name: PROGLOG_ADMIN_TOKEN_FILE
+              value: /etc/proglog/tokens/console-token
+            - name: PROGLOG_METRICS_TOKEN_FILE
+              value: /etc/proglog/tokens/metrics-token
             {{- if not .Values.podZones }}
             # Kubernetes 1.35 copies this label from the machine to the pod. Without the label, the node has no zone.
             - name: PROGLOG_ZONE
@@ -130,6 +135,9 @@ spec:
               readOnly: true
             - name: certs
               mountPath: /etc/proglog/certs
+              readOnly: true
+            - name: tokens
+              mountPath: /etc/proglog/tokens
               readOnly: true
             {{- if or .Values.acl.model .Values.acl.policy }}
             - name: acl
@@ -203,6 +211,15 @@ spec:
                     - {key: peer.pem, path: peer.pem}
                     - {key: peer-key.pem, path: peer-key.pem}
               {{- end }}
+        - name: tokens
+          projected:
+            defaultMode: 0440
+            sources:
+              - secret:
+                  name: {{ include "proglog.tokens" . | quote }}
+                  items:
+                    - {key: console-token, path: console-token}
+                    - {key: metrics-token, path: metrics-token}
         {{- if include "proglog.leavesOnScaleDown" . }}
         - name: account
           projected:

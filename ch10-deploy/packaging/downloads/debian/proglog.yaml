@@ -10,8 +10,9 @@ bootstrap: true
 # Only programs on this machine reach the node until it listens on an address of the network.
 bind-addr: 127.0.0.1
 
-# Without a certificate, users of this machine get only health and metrics from the admin port.
-admin-trust-local: false
+# The console and the metrics need a client certificate or a token, also on this machine.
+#admin-token-file: /etc/proglog/certs/console-token
+#metrics-token-file: /etc/proglog/certs/metrics-token
 
 acl-model-file: /etc/proglog/acl/model.conf
 acl-policy-file: /etc/proglog/acl/policy.csv

@@ -139,7 +139,8 @@ public final class Console implements AutoCloseable {
         new GroupRoutes(logs, rules).addTo(admin, guard);
         admin.route(
                 "/console/notes",
-                guard.before(_ -> NodeNotesRoute.of(logs.nodeNotes(), logs.warnings())));
+                ConsoleRoutes.reading(
+                        guard, _ -> NodeNotesRoute.of(logs.nodeNotes(), logs.warnings())));
     }
 
     /// Stops polling and ends all event streams. Closing again does nothing.

@@ -58,6 +58,12 @@ final class ConsoleRoutes {
                 "GET", guard.before(handler), "POST", guard.before(handler), "OPTIONS", options);
     }
 
+    /// The same for a path that can only be read. A request with a token has a preflight, too.
+    static Map<String, Handler> reading(Filter guard, Handler handler) {
+        Handler options = guard.before(_ -> Response.empty(204).with("allow", "GET, HEAD"));
+        return Map.of("GET", guard.before(handler), "OPTIONS", options);
+    }
+
     /// The response to a POST on a path that can only be read.
     static Response readOnly() {
         return Response.error(405, "this path allows GET, HEAD").with("allow", "GET, HEAD");

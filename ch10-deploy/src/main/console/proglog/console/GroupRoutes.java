@@ -28,8 +28,12 @@ record GroupRoutes(NamedLogs logs, Authorizer rules) {
     }
 
     void addTo(AdminServer admin, Filter guard) {
-        admin.route("/console/groups", guard.before(LogResponses.explained(this::list)));
-        admin.route("/console/group", guard.before(LogResponses.explained(this::describe)));
+        admin.route(
+                "/console/groups",
+                ConsoleRoutes.reading(guard, LogResponses.explained(this::list)));
+        admin.route(
+                "/console/group",
+                ConsoleRoutes.reading(guard, LogResponses.explained(this::describe)));
     }
 
     private Response list(Request request) {

@@ -22,6 +22,7 @@ final class PageFiles {
                     "console",
                     "consumers",
                     "download",
+                    "events",
                     "forms",
                     "groups",
                     "layout",
@@ -32,6 +33,7 @@ final class PageFiles {
                     "records",
                     "router",
                     "table",
+                    "token",
                     "topics",
                     "transactions",
                     "view");

@@ -49,7 +49,7 @@ record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     }
 
     void addTo(AdminServer admin, Filter guard) {
-        admin.route(LIST, guard.before(this::list));
+        admin.route(LIST, ConsoleRoutes.reading(guard, this::list));
         admin.route(
                 LIST + "/",
                 ConsoleRoutes.methods(

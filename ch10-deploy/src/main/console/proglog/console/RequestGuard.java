@@ -30,7 +30,7 @@ record RequestGuard(ConsoleAddresses consoles) implements Filter {
         }
         String origin = request.header("origin");
         if (origin.isEmpty()) {
-            return isForeign(request.header("sec-fetch-site")) ? refusal() : next.handle(request);
+            return isForeign(request) && !opensThePage(request) ? refusal() : next.handle(request);
         }
         Optional<String> page = address(origin);
         if (page.isEmpty()) {
@@ -49,8 +49,15 @@ record RequestGuard(ConsoleAddresses consoles) implements Filter {
                 || consoles.hasHost(host);
     }
 
-    // These are absent when a user types the address or follows a link.
-    private static boolean isForeign(String site) {
+    // Any site may link to the page, which changes nothing, and which the site cannot read.
+    private static boolean opensThePage(Request request) {
+        return request.method().equals("GET")
+                && request.path().equals("/console")
+                && request.header("sec-fetch-dest").equals("document");
+    }
+
+    private static boolean isForeign(Request request) {
+        String site = request.header("sec-fetch-site");
         return site.equals("cross-site") || site.equals("same-site");
     }
 
@@ -76,7 +83,7 @@ record RequestGuard(ConsoleAddresses consoles) implements Filter {
                 request.method().equals("OPTIONS")
                         ? Response.empty(204)
                                 .with("access-control-allow-methods", "GET, POST")
-                                .with("access-control-allow-headers", "content-type")
+                                .with("access-control-allow-headers", "authorization, content-type")
                                 .with("access-control-max-age", "600")
                         : next.handle(request);
         return response.with("access-control-allow-origin", origin)

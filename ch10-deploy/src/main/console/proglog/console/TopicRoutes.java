@@ -76,7 +76,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     private record Produced(int partition, long offset) {}
 
     void addTo(AdminServer admin, Filter guard) {
-        admin.route(ROOT, guard.before(LogResponses.explained(this::list)));
+        admin.route(ROOT, ConsoleRoutes.reading(guard, LogResponses.explained(this::list)));
         admin.route(
                 ROOT + "/", ConsoleRoutes.methods(guard, LogResponses.explained(this::ofTopic)));
     }

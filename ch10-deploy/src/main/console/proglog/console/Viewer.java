@@ -6,7 +6,6 @@ import proglog.named.ClusterAcl;
 import proglog.named.Need;
 import proglog.named.Permissions;
 import proglog.security.Authorizer;
-import proglog.security.Subject;
 
 /// What the ACL lets the sender of `request` see in lists. Immutable.
 record Viewer(Request request, Authorizer rules) {
@@ -20,12 +19,11 @@ record Viewer(Request request, Authorizer rules) {
         return permissions().has(Need.SEE_TRANSACTION, id);
     }
 
-    // The gate admits a request without a certificate only from a trusted user of this machine.
+    // The gate admits a request without a credential only from a trusted user of this machine.
     Permissions permissions() {
         Caller caller = request.caller();
         ClusterAcl acl = ClusterAcl.of(rules).from(caller.address(), caller.certificate());
-        return caller.certificate()
-                .map(Subject::certified)
+        return Sender.of(request)
                 .map(subject -> Permissions.of(acl, subject))
                 .orElseGet(() -> Permissions.by((_, _) -> true));
     }

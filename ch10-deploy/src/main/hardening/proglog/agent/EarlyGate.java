@@ -1,18 +1,19 @@
 package proglog.agent;
 
 import java.util.function.BooleanSupplier;
+import proglog.console.Sender;
 import proglog.http.Filter;
 import proglog.http.Handler;
 import proglog.http.Request;
 import proglog.http.Response;
 
-/// Tells a client with a certificate to retry if `gate` denies its request before the node has
+/// Tells a client with a credential to retry if `gate` denies its request before the node has
 /// loaded the stored rules, one of which may allow it. Immutable.
 record EarlyGate(Filter gate, BooleanSupplier isLoaded) implements Filter {
 
     @Override
     public Response apply(Request request, Handler next) {
-        boolean isEarly = request.caller().certificate().isPresent() && !isLoaded.getAsBoolean();
+        boolean isEarly = Sender.of(request).isPresent() && !isLoaded.getAsBoolean();
         Response response = gate.apply(request, next);
         return isEarly && response.status() == 403
                 ? Response.error(

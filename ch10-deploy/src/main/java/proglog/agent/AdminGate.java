@@ -20,7 +20,8 @@ import proglog.security.Subject;
 ///
 /// With `admin-open`, anyone may read health and metrics. Everything else needs a request from this
 /// machine, or a client certificate that the ACL permits: `produce` to change something, `consume`
-/// to see records, `inspect` for the rest.
+/// to see records, `inspect` for the rest. Being on this machine is no credential, so a node puts a
+/// `CredentialGate` first, which demands a token of such a request.
 ///
 /// A browser on this machine needs two more checks, because any web page can make it send requests
 /// here. The `Host` header must name this machine, which stops DNS rebinding, and a request that

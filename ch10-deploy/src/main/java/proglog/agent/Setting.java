@@ -51,12 +51,24 @@ public enum Setting {
     ADMIN_OPEN(
             SettingType.SWITCH,
             "false",
-            "let anyone who can reach the admin port read health and metrics"),
+            "let anyone who can reach the admin port read health and metrics, which name all"
+                    + " topics and groups"),
     ADMIN_TRUST_LOCAL(
             SettingType.SWITCH,
-            "true",
+            "false",
             "let every user of this machine read and append on the admin port without a"
-                    + " certificate"),
+                    + " credential, whatever the ACL says"),
+    ADMIN_TOKEN_FILE(
+            SettingType.PATH,
+            "",
+            "file with a token for the console and the admin port, at a loopback address or"
+                    + " through a forwarded port; reloaded"),
+    ADMIN_TOKEN_PRINCIPAL(
+            SettingType.TEXT, "root", "principal as whom the holder of that token acts in the ACL"),
+    METRICS_TOKEN_FILE(
+            SettingType.PATH,
+            "",
+            "file with a token that reads only health and metrics, for Prometheus; reloaded"),
     PROBE_PORT(
             SettingType.ANY_PORT,
             "0",

@@ -1,6 +1,8 @@
 // The page shows the events of one console. If that console fails, it switches to another one of the cluster.
 // Values come from clients, so they are inserted as text, never as markup.
-import { $, at, base, bytes, chosen, clock, home, isAlmostFull, make, publish, seconds, size, switchTo, text, whole, zone } from './page.js';
+import { $, at, bytes, chosen, clock, halt, home, isAlmostFull, make, publish, seconds, sentence, size, switchTo, text, whole, zone } from './page.js';
+import { listen } from './events.js';
+import { authorization, onNewToken, visit } from './token.js';
 import { isHeld, item } from './records.js';
 import { settings } from './consumers.js';
 import './forms.js';
@@ -37,18 +39,34 @@ let lostName = '';
 
 function open(host) {
   if (source) source.close();
-  const own = new EventSource(base(host) + '/console/events', { withCredentials: host !== home });
-  source = own;
-  heard = performance.now();
-  own.onmessage = (event) => {
+  const onEvent = (data) => {
     if (source !== own) return;
     heard = performance.now();
     connected(host);
-    show(JSON.parse(event.data));
+    show(JSON.parse(data));
   };
-  own.onerror = () => {
-    if (source === own) reconnect();
+  const onEnd = (rejection) => {
+    if (source !== own) return;
+    if (host === home && [401, 403].includes(rejection?.status)) lock(rejection);
+    else reconnect();
   };
+  const own = listen(host, onEvent, onEnd);
+  source = own;
+  heard = performance.now();
+}
+
+// Replaces the views by what the user can do. No retry can help, so the page sends no further request.
+async function lock(rejection) {
+  source = null;
+  searching = false;
+  halt();
+  link('trying', 'No access');
+  for (const part of [document.querySelector('main'), $('sections'), $('gone')]) part.hidden = true;
+  $('locked').hidden = false;
+  onNewToken(() => location.reload());
+  const isStale = 'authorization' in authorization(home);
+  const lack = isStale ? 'The token of this browser is no longer valid.' : 'This browser has shown neither a token nor a certificate.';
+  text($('locked-reason'), rejection.status === 401 ? lack : sentence((await rejection.json()).error));
 }
 
 function connected(host) {
@@ -81,7 +99,7 @@ function reconnect() {
   const pause = tried === 1 ? 0 : tried > all.length ? 600 : 150;
   if (!callable.has(host)) {
     // The policy forbids calling it from here. If no other console responds, open its page instead.
-    if (tried > all.length) location.assign(`${location.protocol}//${host}/console${location.hash}`);
+    if (tried > all.length) visit(host);
     else setTimeout(tryNext, 0);
     return;
   }
@@ -114,6 +132,10 @@ function gone(words, host) {
   if (host) {
     const link = make('a', '', 'Open its own page');
     link.href = `${location.protocol}//${host}/console${location.hash}`;
+    link.addEventListener('click', (event) => {
+      event.preventDefault();
+      visit(host);
+    });
     line.append(' ', link);
   }
 }

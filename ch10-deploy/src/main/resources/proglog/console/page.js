@@ -1,4 +1,5 @@
 // What all parts of the page need: elements, numbers as text, and requests to the console whose events are shown.
+import { authorization } from './token.js';
 
 export const $ = (id) => document.getElementById(id);
 export const home = location.host;
@@ -27,7 +28,13 @@ export function choose(name) {
 // The path of a route of the chosen log.
 export const route = (name) => (chosen ? `/console/logs/${encodeURIComponent(chosen)}/${name}` : `/console/${name}`);
 
-export const base = (host) => (host === home ? '' : location.protocol + '//' + host);
+/** Sends a request with this page's credential to the console at `host`. @type {(host: string, path: string, options?: RequestInit) => Promise<Response>} */
+export const request = (host, path, options) =>
+  fetch((host === home ? '' : location.protocol + '//' + host) + path, {
+    ...options,
+    headers: { ...options?.headers, ...authorization(host) },
+    credentials: host === home ? 'same-origin' : 'include',
+  });
 
 export function text(element, value) {
   if (element.textContent !== value) element.textContent = value;
@@ -69,12 +76,20 @@ export const size = (count) => bytes(count).join(' ');
 /** @type {(disk: {free: number, total: number}) => boolean} */
 export const isAlmostFull = (disk) => disk.free < disk.total / 10;
 
+let isHalted = false;
+
+/** Ends the requests of all views, once the console has rejected this page's credential. */
+export function halt() {
+  isHalted = true;
+}
+
 // The response to a request; an Error with a sentence for people if it fails.
 // The Error has a `status` only if the node itself has responded.
 export async function ask(path, options) {
+  if (isHalted) throw new Error('this page has no access');
   let response;
   try {
-    response = await fetch(base(at) + path, { ...options, credentials: at === home ? 'same-origin' : 'include' });
+    response = await request(at, path, options);
   } catch {
     throw new Error('the node does not respond');
   }

@@ -10,16 +10,27 @@ import proglog.consensus.ClusterNode;
 /// @param bind the address it listens on
 /// @param isOpen whether anyone who can reach it may read health and metrics
 /// @param advertised host:port that browsers use for the console, if it differs
-/// @param trustsLocalUsers whether requests from this machine need no certificate
+/// @param trustsLocalUsers whether requests from this machine need no credential
+/// @param tokens the credentials that it accepts besides certificates
 public record AdminPlace(
         InetSocketAddress bind,
         boolean isOpen,
         Optional<String> advertised,
-        boolean trustsLocalUsers) {
+        boolean trustsLocalUsers,
+        AdminTokens tokens) {
 
-    /// A port that trusts the users of this machine.
+    /// A port that accepts no token.
+    public AdminPlace(
+            InetSocketAddress bind,
+            boolean isOpen,
+            Optional<String> advertised,
+            boolean trustsLocalUsers) {
+        this(bind, isOpen, advertised, trustsLocalUsers, AdminTokens.NONE);
+    }
+
+    /// A port that accepts only certificates.
     public AdminPlace(InetSocketAddress bind, boolean isOpen, Optional<String> advertised) {
-        this(bind, isOpen, advertised, true);
+        this(bind, isOpen, advertised, false);
     }
 
     static AdminPlace of(Configuration settings, InetSocketAddress bind) {
@@ -28,7 +39,8 @@ public record AdminPlace(
                 settings.isOn(Setting.ADMIN_OPEN),
                 Optional.of(settings.text(Setting.ADVERTISE_ADMIN_ADDR))
                         .filter(address -> !address.isEmpty()),
-                settings.isOn(Setting.ADMIN_TRUST_LOCAL));
+                settings.isOn(Setting.ADMIN_TRUST_LOCAL),
+                AdminTokens.of(settings));
     }
 
     /// The address, host:port, at which browsers reach the console of `self` on `port`: the

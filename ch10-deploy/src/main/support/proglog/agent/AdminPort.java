@@ -20,15 +20,17 @@ final class AdminPort {
     static AdminServer start(
             AgentConfig config, Security clients, NodeWiring wiring, StoredAccess stored)
             throws IOException {
-        Filter gate =
+        config.admin().tokens().requireValid();
+        Filter acl =
                 new EarlyGate(
                         new LogGate(clients.rules(), config.admin().isOpen()),
                         () -> stored.known().isPresent());
+        Filter gate = new CredentialGate(config.admin(), acl);
         return AdminServer.start(
                         config.admin().bind(),
                         wiring.health(),
                         wiring.telemetry().prometheus()::scrape,
-                        config.admin().trustsLocalUsers() ? gate : new LocalUserGate(gate),
+                        (request, next) -> new RefusalPage().apply(request, gate.before(next)),
                         clients.tls()::acceptOperator)
                 .route("/traces", wiring.telemetry().traces());
     }

@@ -123,7 +123,7 @@ public final class DevNode {
                 config.admin().bind(),
                 health,
                 telemetry.prometheus()::scrape,
-                DevNode::admit,
+                (request, next) -> new RefusalPage().apply(request, one -> admit(one, next)),
                 () -> peer.join().acceptOperator());
     }
 

@@ -59,18 +59,17 @@ final class LogGateTest {
 
     @ParameterizedTest
     @CsvSource({
-        "GET, /metrics, 127.0.0.1, false, 204",
-        "POST, /metrics, 127.0.0.1, false, 403",
-        "GET, /console, 127.0.0.1, false, 403",
-        "GET, /console, 127.0.0.1, true, 204",
-        "GET, /console, 192.0.2.7, false, 204" // left to the next gate
+        "false, 127.0.0.1, false, 401",
+        "false, 127.0.0.1, true, 204",
+        "true, 127.0.0.1, false, 204",
+        "true, 192.0.2.7, false, 401"
     })
-    void anUntrustedLocalUserGetsOnlyHealthAndMetrics(
-            String method, String path, String from, boolean hasCertificate, int status)
-            throws Exception {
-        Filter gate = new LocalUserGate((request, next) -> next.handle(request));
+    void anAddressIsACredentialOnlyIfTheNodeTrustsItsMachine(
+            boolean trusts, String from, boolean hasCertificate, int status) throws Exception {
+        var place = new AdminPlace(new InetSocketAddress(0), false, Optional.empty(), trusts);
+        Filter gate = new CredentialGate(place, (request, next) -> next.handle(request));
 
-        assertThat(status(gate, method, path, from, hasCertificate)).isEqualTo(status);
+        assertThat(status(gate, "GET", "/console/state", from, hasCertificate)).isEqualTo(status);
     }
 
     /// Hands the gate a request in memory: nothing is sent to `from`.

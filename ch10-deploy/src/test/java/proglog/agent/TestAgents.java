@@ -72,6 +72,8 @@ final class TestAgents implements AutoCloseable {
             settings.put(port, Integer.toString(FreePorts.any()));
         }
         settings.put(Setting.ADMIN_PORT, "0");
+        // So that a test sees a node's state whatever its ACL is. LocalUsersTest has the default.
+        settings.put(Setting.ADMIN_TRUST_LOCAL, "true");
         settings.put(Setting.ELECTION_TIMEOUT, "500ms");
         settings.put(Setting.ACL_MODEL_FILE, ACL.resolve("model.conf").toString());
         settings.put(Setting.ACL_POLICY_FILE, ACL.resolve("policy.csv").toString());

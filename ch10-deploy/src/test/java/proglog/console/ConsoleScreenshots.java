@@ -95,9 +95,11 @@ final class ConsoleScreenshots {
         return String.valueOf(browser.find("#spark .line").getDomAttribute("d")).split("L").length;
     }
 
-    private void open(int node, String view) {
+    private void open(int node, String view) throws IOException {
+        String token = Files.readString(cluster.resolve("console-token")).strip();
         browser.become(1280, 800, false);
-        browser.open("http://127.0.0.1:84%s3/console#/%s".formatted(node, view));
+        browser.open("data:,"); // a URL that differs only in its fragment would load twice
+        browser.open("http://127.0.0.1:84%s3/console#token=%s&/%s".formatted(node, token, view));
     }
 
     private void show(String view, String css, String text, String name) throws IOException {

@@ -16,8 +16,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import proglog.Bytes;
+import proglog.http.Caller;
 import proglog.http.HttpLimits;
 import proglog.http.HttpServer;
+import proglog.http.Request;
 import proglog.http.Response;
 
 /// Which hosts and origins a console accepts.
@@ -79,6 +82,25 @@ final class RequestGuardTest {
     @CsvSource({"none, 200", "same-origin, 200", "same-site, 403", "cross-site, 403"})
     void rejectsRequestsFromForeignPages(String site, int status) throws IOException {
         assertThat(ask("GET", "127.0.0.1:8403", "", site).status()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET, /console, document, 200",
+        "GET, /console, iframe, 403",
+        "GET, /console/state, document, 403",
+        "POST, /console, document, 403"
+    })
+    void anotherSiteMayOnlyLinkToThePage(String method, String path, String target, int status) {
+        Map<String, List<String>> headers =
+                Map.of(
+                        "host", List.of("127.0.0.1:8403"),
+                        "sec-fetch-site", List.of("cross-site"),
+                        "sec-fetch-dest", List.of(target));
+        Request request = new Request(method, path, Map.of(), headers, Bytes.EMPTY, Caller.UNKNOWN);
+
+        assertThat(new RequestGuard(consoles).apply(request, _ -> Response.empty(200)).status())
+                .isEqualTo(status);
     }
 
     @ParameterizedTest

@@ -37,6 +37,7 @@ record LocalCluster(
             boolean isAlone = !NodeSearch.anyRuns(all);
             throw new IOException(taken.get().message() + (isAlone ? "" : " after ./proglog down"));
         }
+        var _ = new ConsoleToken(directory.path()).readOrCreate();
         directory.writeSettings(plan);
         if (Files.exists(directory.moving())) {
             move(all);

@@ -1,10 +1,5 @@
 package proglog.cli;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,16 +39,7 @@ record NodeMetrics(
 
     /// The page at `path` on the admin port of `node`; empty if the node does not serve it.
     static Optional<String> page(LocalNode node, String path) {
-        try {
-            URLConnection connection = URI.create(node.console() + path).toURL().openConnection();
-            connection.setConnectTimeout((int) TIMEOUT.toMillis());
-            connection.setReadTimeout((int) TIMEOUT.toMillis());
-            try (InputStream page = connection.getInputStream()) {
-                return Optional.of(new String(page.readAllBytes(), StandardCharsets.UTF_8));
-            }
-        } catch (IOException _) {
-            return Optional.empty();
-        }
+        return AdminPage.of(node, path, TIMEOUT).filter(AdminPage::isOk).map(AdminPage::text);
     }
 
     static NodeMetrics parse(String page) {

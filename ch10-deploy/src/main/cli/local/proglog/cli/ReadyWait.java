@@ -1,12 +1,7 @@
 package proglog.cli;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -65,19 +60,10 @@ final class ReadyWait {
 
     /// Why `node` is not ready; empty if it is.
     static Optional<String> problem(LocalNode node, Duration timeout) {
-        try {
-            var request = (HttpURLConnection) probe(node).toURL().openConnection(Proxy.NO_PROXY);
-            request.setConnectTimeout((int) timeout.toMillis());
-            request.setReadTimeout((int) timeout.toMillis());
-            boolean isReady = request.getResponseCode() == HttpURLConnection.HTTP_OK;
-            try (InputStream page = isReady ? request.getInputStream() : request.getErrorStream()) {
-                String text =
-                        page == null ? "" : new String(page.readAllBytes(), StandardCharsets.UTF_8);
-                return isReady ? Optional.empty() : Optional.of(problems(text));
-            }
-        } catch (IOException _) {
-            return Optional.of(NO_RESPONSE);
-        }
+        Optional<AdminPage> page = AdminPage.of(node, "/health/ready", timeout);
+        return page.isEmpty()
+                ? Optional.of(NO_RESPONSE)
+                : page.filter(one -> !one.isOk()).map(one -> problems(one.text()));
     }
 
     private static String problems(String page) {

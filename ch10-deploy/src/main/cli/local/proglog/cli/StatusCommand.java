@@ -107,9 +107,11 @@ final class StatusCommand extends LocalCommand {
         }
     }
 
-    // The node whose ports `proglog dev` has by default.
+    // The node whose ports `proglog dev` has by default. Its directory has no token, which
+    // must not reach whatever else listens there.
     private LocalNode inPlaceOfDev() {
-        return new LocalNode(directory().path(), 0, context().defaultPort());
+        return new LocalNode(
+                directory().path().resolve(DevCommand.NODE), 0, context().defaultPort());
     }
 
     private List<NodeState> find() throws IOException {
@@ -156,6 +158,7 @@ final class StatusCommand extends LocalCommand {
             }
             err().println(new NodeFormats(formats).line());
         }
+        printDenials(found);
         printNotes(responding);
         PartitionStatus partitions = new PartitionStatus(responding);
         if (!partitions.logs().isEmpty()) {
@@ -175,6 +178,25 @@ final class StatusCommand extends LocalCommand {
                         && found.stream().anyMatch(NodeState::leads)
                         && partitions.allHaveLeaders();
         return isHealthy ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    private void printDenials(List<NodeState> found) throws IOException {
+        List<String> silent =
+                found.stream()
+                        .filter(each -> each.pid().isPresent() && each.metrics().isEmpty())
+                        .map(NodeState::name)
+                        .toList();
+        for (LocalNode node : directory().nodes()) {
+            if (silent.contains(node.name())
+                    && AdminPage.of(node, "/metrics", PROBE)
+                            .filter(AdminPage::isDenied)
+                            .isPresent()) {
+                err().printf(
+                                "%s denies its metrics: you must be able to read %s, and root needs"
+                                        + " the permission inspect%n",
+                                node.name(), new ConsoleToken(node.cluster()).file());
+            }
+        }
     }
 
     private void printNotes(Map<String, NodeMetrics> responding) throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -112,6 +113,10 @@ final class UpCommand extends LocalCommand {
                             ""); // deleted when all nodes know their new ports
                 }
                 prepare(plan);
+                if (down.size() == plan.nodes()) {
+                    // An open page has sent the old token to whoever had the ports meanwhile.
+                    var _ = new ConsoleToken(directory().path()).renew();
+                }
                 Optional<String> leader = cluster(plan).start(down);
                 out().printf("%s; %s%n", summary(plan), describeLeader(leader));
             }
@@ -120,6 +125,7 @@ final class UpCommand extends LocalCommand {
                 new KafkaClientFiles(directory(), plan).write();
             }
             printNextSteps(plan);
+            noteOpenPorts(plan, down);
             if (plan.servesKafka() && plan.nodes() > Math.max(3, existing.orElse(plan).nodes())) {
                 out().println("to move replicas to the new nodes: ./proglog rebalance");
                 out().flush();
@@ -269,9 +275,28 @@ final class UpCommand extends LocalCommand {
         return plan.nodes() == 1 ? "1 node is up" : plan.nodes() + " nodes are up";
     }
 
-    private void printNextSteps(ClusterPlan plan) {
+    // A node that an earlier version has started trusts this machine until it restarts.
+    private void noteOpenPorts(ClusterPlan plan, List<LocalNode> started) {
+        boolean isWanted = Boolean.parseBoolean(plan.settings().get(Setting.ADMIN_TRUST_LOCAL));
         for (LocalNode node : directory().nodes(plan)) {
-            out().printf("  %s  %s  console %s%n", node.name(), node.address(), node.console());
+            if (!isWanted
+                    && !started.contains(node)
+                    && AdminPage.admitsAnyone(node, Duration.ofSeconds(2))) {
+                err().printf(
+                                "%s admits every user of this machine to its admin port until you"
+                                        + " restart it: ./proglog down; ./proglog up%n",
+                                node.name());
+            }
+        }
+        err().flush();
+    }
+
+    private void printNextSteps(ClusterPlan plan) throws IOException {
+        String token = new ConsoleToken(directory().path()).readOrCreate();
+        for (LocalNode node : directory().nodes(plan)) {
+            out().printf(
+                            "  %s  %s  console %s/console#token=%s%n",
+                            node.name(), node.address(), node.console(), token);
         }
         out().printf("certificates, settings, logs and data: %s%n", directory().path());
         if (plan.servesKafka()) {

@@ -19,6 +19,7 @@ import proglog.storage.DurableFiles;
 /// lock                 held by a command that starts or stops nodes
 /// certs/               of the CA, the nodes and the clients
 /// acl/                 the ACL, and the users file
+/// console-token        for the admin ports
 /// kcat.conf            for Kafka's clients, as client.properties
 /// node-0/              node.yaml, data/, log, and pid, which the node locks while it runs
 /// node-1/              ...

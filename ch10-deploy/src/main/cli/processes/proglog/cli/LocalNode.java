@@ -104,6 +104,7 @@ record LocalNode(Path cluster, int index, int port) {
         bootstrap: %s
         engine: %s
         start-join-addrs:%s
+        admin-token-file: %s
         acl-model-file: %s
         acl-policy-file: %s
         server-tls-cert-file: %s
@@ -127,6 +128,7 @@ record LocalNode(Path cluster, int index, int port) {
                         index == 0,
                         plan.engine(),
                         others.isEmpty() ? " []" : "\n" + String.join("\n", others),
+                        ConfigCommand.quoted(new ConsoleToken(directory.path()).file()),
                         ConfigCommand.quoted(directory.accessModel()),
                         ConfigCommand.quoted(directory.accessPolicy()),
                         ConfigCommand.quoted(certificates.resolve("server.pem")),

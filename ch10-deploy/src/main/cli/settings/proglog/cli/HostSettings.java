@@ -35,7 +35,6 @@ record HostSettings(Map<Setting, String> given, Path folder) {
         Map<Setting, String> all = new EnumMap<>(Setting.class);
         all.putAll(given);
         all.putIfAbsent(Setting.NODE_NAME, machine());
-        all.putIfAbsent(Setting.ADMIN_TRUST_LOCAL, "false"); // the machine may have other users
         boolean joins = all.containsKey(Setting.START_JOIN_ADDRS);
         all.putIfAbsent(Setting.BOOTSTRAP, String.valueOf(!joins));
         if (all.containsKey(Setting.ADVERTISE_ADDR)) {

@@ -14,7 +14,8 @@ record SettingsTemplate(Map<Setting, String> values) {
     // In the file as comments, unless they are set.
     private static final List<Setting> SUGGESTED =
             List.of(
-                    Setting.ADMIN_OPEN,
+                    Setting.ADMIN_TOKEN_FILE,
+                    Setting.METRICS_TOKEN_FILE,
                     Setting.RETAIN_BYTES,
                     Setting.RETAIN_AGE,
                     Setting.OTLP_ENDPOINT);

@@ -51,7 +51,6 @@ public final class ProglogContainer extends GenericContainer<ProglogContainer> {
                 .withEnv("PROGLOG_NODE_NAME", "test")
                 .withEnv("PROGLOG_BOOTSTRAP", "true")
                 .withEnv("PROGLOG_ADVERTISE_ADDR", "127.0.0.1")
-                .withEnv("PROGLOG_ADMIN_OPEN", "true")
                 .waitingFor(
                         Wait.forHttp("/health/ready")
                                 .forPort(ADMIN_PORT)

@@ -84,11 +84,13 @@ final class TaskWalkTest extends Walk {
         Files.writeString(file, gate.replace(WORDS, OWN_WORDS));
     }
 
-    private static String fromAnotherPage(int port) throws IOException, InterruptedException {
+    private String fromAnotherPage(int port) throws IOException, InterruptedException {
+        String token = Files.readString(folder.resolve("cluster/console-token")).strip();
         try (HttpClient browser = HttpClient.newHttpClient()) {
             HttpRequest request =
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:%s/traces".formatted(port)))
                             .version(HttpClient.Version.HTTP_1_1)
+                            .header("Authorization", "Bearer " + token)
                             .header("Origin", "http://elsewhere.example")
                             .POST(HttpRequest.BodyPublishers.noBody())
                             .build();

@@ -120,6 +120,21 @@ final class ChartTest {
     }
 
     @Test
+    void metricsNeedATokenThatPrometheusSendsOverTls() {
+        List<ObjectNode> objects = ChartValues.EVERYTHING.in(scratch).render();
+        ChartReferences chart = new ChartReferences(objects, SECRETS);
+        JsonNode scrape = chart.all("ServiceMonitor").getFirst().at("/spec/endpoints/0");
+        JsonNode tokens = chart.all("Secret").getFirst();
+
+        assertThat(config(ChartValues.DEFAULT.in(scratch.resolve("default")).render()).toString())
+                .doesNotContain("admin-open", "admin-trust-local");
+        assertThat(scrape.path("scheme").asString()).isEqualTo("https");
+        assertThat(Yaml.words(scrape.at("/authorization/credentials")))
+                .isEqualTo(Map.of("name", ChartReferences.name(tokens), "key", "metrics-token"));
+        assertThat(Yaml.words(tokens.path("data")).values()).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
     void oneZoneMayBeLost() {
         JsonNode spread =
                 template(ChartValues.GKE.in(scratch).render())

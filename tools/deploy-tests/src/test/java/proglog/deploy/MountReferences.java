@@ -108,9 +108,14 @@ record MountReferences(ChartReferences references, ChartReferences.Pods pods) {
                                 one -> Set.copyOf(one.path("data").propertyNames())));
     }
 
-    // Secrets created by the user or by cert-manager.
+    // Secrets created by the user, the chart or cert-manager.
     private Map<String, Set<String>> secrets() {
         Map<String, Set<String>> all = new TreeMap<>(references.secrets());
+        references.stream("Secret")
+                .forEach(one ->
+                        all.put(
+                                ChartReferences.name(one),
+                                Set.copyOf(one.path("data").propertyNames())));
         references.stream("Certificate")
                 .forEach(one ->
                         all.put(

@@ -103,7 +103,7 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
             command.add("--max-log-copies=" + settings.partitionBudget().replicaLimit());
         }
         if (hasLogs && mode != Mode.RESTORED) {
-            command.add("--admin-open=true"); // for the readiness probe
+            command.add("--admin-open=true"); // for the reasons of the readiness probe
         }
         if (hasLogs && (mode != Mode.RESTORED || settings.hasTransactions())) {
             command.add("--kafka-port=" + KafkaClients.PORT);

@@ -124,6 +124,7 @@ public final class AgentCluster implements AutoCloseable {
                 "--gossip-port=" + ports.gossip(),
                 "--raft-port=" + ports.raft(),
                 "--admin-port=" + ports.admin(),
+                "--admin-open=true", // for the metrics
                 "--acl-model-file=" + directory.resolve("model.conf"),
                 "--acl-policy-file=" + directory.resolve("policy.csv"),
                 "--server-tls-cert-file=" + certificates.resolve("server.pem"),
