@@ -30,7 +30,7 @@ services:
       PROGLOG_ADVERTISE_ADDR: node-0
       PROGLOG_KAFKA_LISTENERS: ${PROGLOG_KAFKA_LISTENERS:-}
       PROGLOG_START_JOIN_ADDRS: node-1:8401,node-2:8401
-      # Set to false once the cluster runs: a node that lost its volume must not start another one.
+      # With an empty volume, this node starts a cluster once both others have reported that they have none.
       PROGLOG_BOOTSTRAP: ${PROGLOG_BOOTSTRAP:-true}
     ports:
       - "127.0.0.1:${PROGLOG_PORT_0:-8400}:8400"

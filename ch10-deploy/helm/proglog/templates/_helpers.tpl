@@ -75,6 +75,7 @@ bootstrap: {{ .Values.bootstrap }}
 bootstrap-expect: {{ .Values.replicaCount }}
 {{- else -}}
 bootstrap: {{ and .Values.bootstrap .Release.IsInstall }}
+bootstrap-expect: 1
 {{- end }}
 {{- end }}
 

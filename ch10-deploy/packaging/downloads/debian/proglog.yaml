@@ -3,8 +3,8 @@
 
 data-dir: /var/lib/proglog/data
 
-# The first node starts a cluster. A node that joins one has `bootstrap: false` and the gossip addresses of others in
-# start-join-addrs.
+# The first node starts a cluster, and the others have `bootstrap: false`. Each node of a cluster, also the first, has the
+# gossip addresses of the others in start-join-addrs.
 bootstrap: true
 
 # Only programs on this machine reach the node until it listens on an address of the network.

@@ -38,6 +38,7 @@ public final class AtomixMembership implements Membership {
     private final PeerExchange peerExchange;
     private final Swim swim;
     private final PeerFinder finder;
+    private final SilentSeeds silentSeeds;
     private final List<ListenerThread> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -47,13 +48,15 @@ public final class AtomixMembership implements Membership {
             Transport transport,
             PeerExchange peerExchange,
             Swim swim,
-            PeerFinder finder) {
+            PeerFinder finder,
+            SilentSeeds silentSeeds) {
         this.self = self;
         this.view = view;
         this.transport = transport;
         this.peerExchange = peerExchange;
         this.swim = swim;
         this.finder = finder;
+        this.silentSeeds = silentSeeds;
     }
 
     /// Joins the cluster in `config`, with the node's certificate in `tls`, which the caller
@@ -96,16 +99,18 @@ public final class AtomixMembership implements Membership {
         Periods periods = config.periods();
         PeerExchange peerExchange = PeerExchange.start(transport, view::current);
         Swim swim = Swim.start(self, startId, periods, messages, view);
+        UnknownPeers unknown = new UnknownPeers(hello, view::current, transport.connections()::met);
         PeerFinder finder =
                 PeerFinder.start(
                         new SeedAddresses(config.join(), resolver),
-                        new UnknownPeers(hello, view::current, transport.connections()::met),
+                        unknown,
                         peerExchange,
                         swim,
                         periods.seek(),
                         random);
         logger.info("{} gossips on {}", self.name(), self.address());
-        return new AtomixMembership(self, view, transport, peerExchange, swim, finder);
+        SilentSeeds silent = new SilentSeeds(config.join(), resolver, unknown);
+        return new AtomixMembership(self, view, transport, peerExchange, swim, finder, silent);
     }
 
     private static HostPort advertisedAddress(MembershipConfig config, ServerSocketChannel listener)
@@ -141,7 +146,13 @@ public final class AtomixMembership implements Membership {
     /// Whether a member was found at every seed address. Then [#members] is complete, as far as
     /// this node can know.
     public boolean hasMetAll() {
-        return finder.hasMetAll();
+        return silentSeeds().isEmpty();
+    }
+
+    /// The seed addresses at which neither a member nor this node responds, and the DNS names
+    /// without an address. It looks the names up, and so may block.
+    public List<String> silentSeeds() {
+        return silentSeeds.find();
     }
 
     @Override

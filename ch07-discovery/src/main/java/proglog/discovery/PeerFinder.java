@@ -26,8 +26,6 @@ final class PeerFinder implements AutoCloseable {
     private final RandomGenerator random;
     private final ChangeFilter changes = new ChangeFilter();
     private final BackgroundThread thread;
-    private volatile Set<String> seeds = Set.of(); // written by the thread, as the next one
-    private volatile boolean hasResolvedAll; // every name among the seeds has an address
 
     private PeerFinder(
             SeedAddresses places,
@@ -62,8 +60,6 @@ final class PeerFinder implements AutoCloseable {
     private void run() throws InterruptedException {
         while (true) {
             Set<String> possible = new LinkedHashSet<>(places.look());
-            seeds = Set.copyOf(possible);
-            hasResolvedAll = places.unknown().isEmpty();
             logUnresolved(places.unknown());
             MembershipView now = unknownPeers.view().get();
             now.failed().forEach(member -> possible.add(member.address()));
@@ -73,11 +69,6 @@ final class PeerFinder implements AutoCloseable {
             askOneOf(now.alive());
             Thread.sleep(period);
         }
-    }
-
-    /// Whether a member, or this node, is at every seed address.
-    boolean hasMetAll() {
-        return hasResolvedAll && seeds.stream().noneMatch(unknownPeers::mayBeAt);
     }
 
     private void logUnresolved(List<String> names) {

@@ -1,5 +1,7 @@
 package proglog.discovery;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -187,5 +189,33 @@ final class AtomixMembershipTest {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().matches("(atomix|gossip|member).*"))
                 .collect(Collectors.toSet());
+    }
+
+    @Test
+    void aSeedIsSilentUntilAMemberOrThisNodeRespondsAtEachOfItsPresentAddresses()
+            throws IOException {
+        int port = FreePorts.any();
+        AtomicReference<List<String>> dns = new AtomicReference<>(List.of());
+        AtomixMembership a =
+                members.add(
+                        AtomixMembership.join(
+                                MembershipConfig.of("a", "127.0.0.1:" + port)
+                                        .withJoin(List.of("dns:///localhost:" + port)),
+                                members.tls(),
+                                name -> {
+                                    List<String> now = Objects.requireNonNull(dns.get());
+                                    if (now.isEmpty()) {
+                                        throw new UnknownHostException(name);
+                                    }
+                                    return now.stream().map(InetAddress::ofLiteral).toList();
+                                }));
+        assertThat(a.silentSeeds()).containsExactly("localhost");
+
+        dns.set(List.of("127.0.0.1", "127.0.0.2"));
+        Background.until(() -> a.silentSeeds().equals(List.of("localhost/127.0.0.2:" + port)));
+        assertThat(a.hasMetAll()).isFalse();
+
+        dns.set(List.of("127.0.0.1"));
+        assertThat(a.hasMetAll()).isTrue();
     }
 }

@@ -10,8 +10,8 @@ import proglog.discovery.MembershipConfig;
 /// @param engine the Raft implementation
 /// @param membership how it finds the other nodes
 /// @param raftBind where it listens for other nodes
-/// @param expected how many nodes must be there before it bootstraps a cluster; 1 or less: as many
-///   as it finds within ten seconds
+/// @param expected how many nodes must be there at least before it bootstraps a cluster; it waits
+///   for all its seeds in any case
 /// @param leavesOnStop whether it leaves the cluster when it is stopped, and so is no longer a
 ///   voter
 public record NodeConfig(
@@ -23,7 +23,7 @@ public record NodeConfig(
         int expected,
         boolean leavesOnStop) {
 
-    /// A node that bootstraps a cluster, if it may, with the nodes that it finds.
+    /// A node that bootstraps a cluster, if it may, once its seeds respond.
     public NodeConfig(
             String clusterId,
             ConsensusConfig consensus,

@@ -139,11 +139,7 @@ public final class ReplicatedNode implements AutoCloseable {
                         : Optional.empty();
         boolean bootstraps =
                 mayBegin
-                        && (early.isEmpty()
-                                || rejoin.mayBootstrap(
-                                        early.get()::members,
-                                        early.get()::hasMetAll,
-                                        config.expected()));
+                        && (early.isEmpty() || rejoin.mayBootstrap(early.get(), config.expected()));
         rejoin.begin(bootstraps);
 
         StorageMetrics storage = StorageMetrics.in(telemetry);

@@ -131,13 +131,13 @@ public enum Setting {
     BOOTSTRAP(
             SettingType.SWITCH,
             "false",
-            "start a new cluster with this node, unless one exists; ignored once the node has"
-                    + " data"),
+            "with an empty disk, start a new cluster once all of start-join-addrs respond and none"
+                    + " belongs to a cluster"),
     BOOTSTRAP_EXPECT(
             SettingType.COUNT,
-            "1",
-            "how many nodes without a cluster must be found before a new cluster is"
-                    + " bootstrapped; 1 means all that are found within 10 s"),
+            "auto",
+            "how many nodes must be present before a new cluster is bootstrapped; auto is 2 if"
+                    + " start-join-addrs has a dns:/// name, and otherwise 1"),
     LEAVE_ON_STOP(
             SettingType.SWITCH,
             "false",

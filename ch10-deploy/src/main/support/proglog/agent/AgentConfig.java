@@ -280,8 +280,18 @@ public record AgentConfig(
                 EngineKind.of(settings.text(Setting.ENGINE)),
                 membership(settings, addresses),
                 addresses.bound(Setting.RAFT_PORT),
-                SettingType.count(settings.text(Setting.BOOTSTRAP_EXPECT)),
+                expectedNodes(settings),
                 settings.isOn(Setting.LEAVE_ON_STOP));
+    }
+
+    // A DNS name may list only the nodes that run, so one that lists this node alone proves
+    // nothing.
+    private static int expectedNodes(Configuration settings) {
+        String expected = settings.text(Setting.BOOTSTRAP_EXPECT);
+        if (!expected.equals("auto")) {
+            return SettingType.count(expected);
+        }
+        return settings.text(Setting.START_JOIN_ADDRS).contains("dns:///") ? 2 : 1;
     }
 
     private static ConsensusConfig consensus(Configuration settings, ClusterNode self) {

@@ -24,7 +24,7 @@ public enum SettingType {
     /// A port, or 0 for any free one.
     ANY_PORT("<port>", "a port from 0 to 65535"),
     /// A number of nodes.
-    COUNT("<n>", "a number from 1 to 99"),
+    COUNT("<n>", "auto, or a number from 1 to 99"),
     /// How many of something there may be.
     LIMIT("<n>", "a number from 0 to 10000"),
     /// A number of bytes.
@@ -95,7 +95,7 @@ public enum SettingType {
             case TEXT, PATH -> text;
             case PORT -> port(text, 1);
             case ANY_PORT -> port(text, 0);
-            case COUNT -> count(text);
+            case COUNT -> text.equals("auto") ? text : count(text);
             case LIMIT -> limit(text);
             case CAPACITY -> text.equals("auto") ? text : capacity(text);
             case BYTES -> bytes(text);

@@ -175,4 +175,14 @@ final class AgentConfigTest {
     private static AgentConfig config(Map<Setting, String> flags) throws IOException {
         return AgentConfig.of(Configuration.read(flags, Map.of()));
     }
+
+    @ParameterizedTest
+    @CsvSource({"b:1, auto, 1", "dns:///nodes:1, auto, 2", "dns:///nodes:1, 1, 1", "b:1, 3, 3"})
+    void aDnsNameMustLeadToAnotherNodeBeforeItBootstraps(String seeds, String expect, int nodes)
+            throws IOException {
+        AgentConfig config =
+                config(Map.of(Setting.START_JOIN_ADDRS, seeds, Setting.BOOTSTRAP_EXPECT, expect));
+
+        assertThat(config.node().expected()).isEqualTo(nodes);
+    }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -16,20 +15,21 @@ import proglog.Deadline;
 import proglog.consensus.rejoin.RejoinCall.RejoinStatus;
 import proglog.discovery.Member;
 
-/// Decides whether a node with an empty disk may bootstrap a cluster: only if no existing cluster
-/// answers. Immutable, but for what it asks.
+/// Decides whether a node with an empty disk may bootstrap a cluster: only if every node that it is
+/// to join reports that it has no cluster. A silent node may have one, however long it is silent.
+/// Immutable, but for what it asks.
 ///
 /// @param self the node
 /// @param members the members known now
-/// @param hasMetAll whether a member was found at every configured address
+/// @param silentSeeds the configured addresses at which no member responds now
 /// @param ask asks the node at a Raft address, which may not respond
-/// @param expected how many nodes, with this one, must be there, all without a cluster; with 1 or
-///   less, the node looks for others until `patience` is over
-/// @param patience how long to look for members; three times as long to wait for a silent one
+/// @param expected how many nodes, with this one, must be there at least
+/// @param patience how long a node that is its own only seed looks for members; three times as long
+///   to wait for a member whose Raft port is silent
 record BootstrapCheck(
         String self,
         Supplier<List<Member>> members,
-        BooleanSupplier hasMetAll,
+        Supplier<List<String>> silentSeeds,
         Function<String, Optional<RejoinStatus>> ask,
         int expected,
         Duration patience) {
@@ -38,12 +38,15 @@ record BootstrapCheck(
     private static final Duration PERIOD = Duration.ofMillis(50);
     private static final int SILENCE_FACTOR = 3;
 
-    /// Asks all members until the response is clear. Fails if a member does not respond.
+    /// Asks all members until the response is clear, and waits for the seeds until the node is
+    /// stopped. Fails if a member does not respond.
     boolean mayBootstrap() throws IOException, InterruptedException {
         Deadline looking = Deadline.after(patience);
         Deadline asking = Deadline.after(patience.multipliedBy(SILENCE_FACTOR));
-        boolean isLogged = false;
+        String logged = "";
         while (true) {
+            // The seeds come first: a member that is found in between has not been asked.
+            List<String> seeds = silentSeeds.get();
             Map<String, Optional<RejoinStatus>> answers = askAll();
             Optional<String> clustered = first(answers, BootstrapCheck::isInCluster);
             if (clustered.isPresent()) {
@@ -60,19 +63,18 @@ record BootstrapCheck(
                 return false;
             }
             Optional<String> silent = first(answers, Optional::isEmpty);
+            Optional<String> awaited = awaited(seeds, answers.size() + 1);
             if (silent.isEmpty()) {
-                if (isComplete(answers.size(), looking)) {
+                if (awaited.isEmpty()
+                        && (!answers.isEmpty() || looking.hasPassed())
+                        && silentSeeds.get().isEmpty()) { // nor has one that failed in between
                     return true;
                 }
                 asking = Deadline.after(patience.multipliedBy(SILENCE_FACTOR));
             }
-            if (expected > 1 && !isLogged && looking.hasPassed()) {
-                isLogged = true;
-                logger.info(
-                        "{} waits for {} nodes before it bootstraps a cluster; it has found {}",
-                        self,
-                        expected,
-                        answers.keySet());
+            if (awaited.isPresent() && looking.hasPassed() && !awaited.get().equals(logged)) {
+                logged = awaited.get();
+                logger.warn("{} has an empty disk, and waits for {}", self, logged);
             }
             if (asking.hasPassed()) {
                 throw new IOException(
@@ -84,6 +86,23 @@ record BootstrapCheck(
         }
     }
 
+    // The nodes that are missing, and what the operator can do.
+    private Optional<String> awaited(List<String> seeds, int found) {
+        if (!seeds.isEmpty()) {
+            return Optional.of(
+                    ("%s, which may belong to a cluster: start those nodes. To bootstrap a new"
+                                    + " cluster without them, remove them from start-join-addrs")
+                            .formatted(String.join(", ", seeds)));
+        }
+        if (found < expected) {
+            return Optional.of(
+                    ("%s nodes, of which it has found %s: start the others. To bootstrap a new"
+                                    + " cluster without them, set bootstrap-expect to %2$s")
+                            .formatted(expected, found));
+        }
+        return Optional.empty();
+    }
+
     // A node answers only once it has decided, so two that ask each other would wait in vain. The
     // one with the first name goes on asking.
     private Optional<String> firstRival() {
@@ -92,13 +111,6 @@ record BootstrapCheck(
                 .map(Member::name)
                 .filter(name -> name.compareTo(self) < 0)
                 .min(String::compareTo);
-    }
-
-    // A node that was not found may be in a cluster. Only an expected number rules that out.
-    private boolean isComplete(int others, Deadline looking) {
-        return expected > 1
-                ? others + 1 >= expected
-                : looking.hasPassed() || (others > 0 && hasMetAll.getAsBoolean());
     }
 
     private Map<String, Optional<RejoinStatus>> askAll() {

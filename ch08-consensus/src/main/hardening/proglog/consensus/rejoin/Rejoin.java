@@ -1,5 +1,6 @@
 package proglog.consensus.rejoin;
 
+import proglog.discovery.AtomixMembership;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -88,19 +89,35 @@ public final class Rejoin implements AutoCloseable {
         return fence.isDiskEmpty();
     }
 
-    /// Whether the node may bootstrap a cluster: no member is in one. It may wait for members.
+    /// Whether the node may bootstrap a cluster: all its seeds respond, and no member is in a
+    /// cluster. It waits for the seeds.
+    ///
+    /// @param expected how many nodes must be there at least
+    public boolean mayBootstrap(AtomixMembership gossip, int expected) throws IOException {
+        return mayBootstrap(expected, gossip::members, gossip::silentSeeds);
+    }
+
+    /// The same for a caller that cannot name the silent seeds.
     ///
     /// @param members the members known now
     /// @param hasMetAll whether a member was found at every configured address
-    /// @param expected how many nodes must be there first; 1 or less: as many as are found
     public boolean mayBootstrap(
             Supplier<List<Member>> members, BooleanSupplier hasMetAll, int expected)
+            throws IOException {
+        return mayBootstrap(
+                expected,
+                members,
+                () -> hasMetAll.getAsBoolean() ? List.of() : List.of("its seeds"));
+    }
+
+    private boolean mayBootstrap(
+            int expected, Supplier<List<Member>> members, Supplier<List<String>> silentSeeds)
             throws IOException {
         BootstrapCheck check =
                 new BootstrapCheck(
                         self.name(),
                         members,
-                        hasMetAll,
+                        silentSeeds,
                         address -> RejoinCall.ask(network.channel(address), self),
                         expected,
                         PATIENCE);

@@ -1,5 +1,10 @@
 package proglog.consensus.rejoin;
 
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import proglog.LoggedLines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static proglog.consensus.ScriptedMembership.member;
@@ -24,7 +29,7 @@ final class BootstrapCheckTest {
 
     private final Map<String, RejoinStatus> answers = new ConcurrentHashMap<>(); // by address
     private volatile List<Member> there = List.of(member("a")); // by the test
-    private volatile boolean hasMetAll; // by the test
+    private volatile List<String> silentSeeds = List.of(); // by the test
 
     private boolean mayBootstrap(Duration patience) throws Exception {
         return mayBootstrap(1, patience);
@@ -34,7 +39,7 @@ final class BootstrapCheckTest {
         return new BootstrapCheck(
                         "a",
                         () -> there,
-                        () -> hasMetAll,
+                        () -> silentSeeds,
                         address -> Optional.ofNullable(answers.get(address)),
                         expected,
                         patience)
@@ -46,19 +51,17 @@ final class BootstrapCheckTest {
         there = List.of(member("a"), member("b"), member("c"));
         answers.put("b:1", RejoinStatus.NO_CLUSTER);
         answers.put("c:1", RejoinStatus.NO_CLUSTER);
-        hasMetAll = true;
 
         assertThat(mayBootstrap(LONG)).isTrue();
     }
 
     @Test
-    void bootstrapsAfterAWhileIfNoMemberIsFound() throws Exception {
+    void bootstrapsAfterAWhileIfItIsItsOwnOnlySeed() throws Exception {
         assertThat(mayBootstrap(SHORT)).isTrue();
     }
 
     @Test
     void waitsForOthersWhileItHasFoundOnlyItself() throws Exception {
-        hasMetAll = true;
         answers.put("b:1", RejoinStatus.ADMITTED);
         try (Background<Boolean> result = Background.start(() -> mayBootstrap(LONG))) {
             there = List.of(member("a"), member("b"));
@@ -72,7 +75,6 @@ final class BootstrapCheckTest {
         there = List.of(member("a"), member("b"), member("c"));
         answers.put("b:1", RejoinStatus.NO_CLUSTER);
         answers.put("c:1", RejoinStatus.NOT_NOW);
-        hasMetAll = true;
 
         assertThat(mayBootstrap(LONG)).isFalse();
     }
@@ -80,7 +82,6 @@ final class BootstrapCheckTest {
     @Test
     void waitsForTheAnswerOfASilentMember() throws Exception {
         there = List.of(member("a"), member("b"));
-        hasMetAll = true;
         try (Background<Boolean> result = Background.start(() -> mayBootstrap(LONG))) {
             answers.put("b:1", RejoinStatus.NOT_NOW);
 
@@ -93,7 +94,6 @@ final class BootstrapCheckTest {
         there = List.of(member("a"), member("b"));
         answers.put("b:1", RejoinStatus.NO_CLUSTER);
         answers.put("c:1", RejoinStatus.NOT_NOW);
-        hasMetAll = true;
         try (Background<Boolean> result = Background.start(() -> mayBootstrap(3, SHORT))) {
             result.awaitBlocked();
             there = List.of(member("a"), member("b"), member("c"));
@@ -141,10 +141,59 @@ final class BootstrapCheckTest {
                 new BootstrapCheck(
                         "a",
                         () -> List.of(found.hasNext() ? found.next() : b),
-                        () -> true,
+                        List::of,
                         _ -> Optional.of(RejoinStatus.NOT_NOW),
                         1,
                         Duration.ofDays(1));
+
+        assertThat(check.mayBootstrap()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, c:2, 'c:2, which may belong to a cluster: start those nodes'",
+        "2, c:2, 'c:2, which may belong to a cluster: start those nodes'",
+        "3, , '3 nodes, of which it has found 2: start the others'"
+    })
+    void saysForWhomItWaitsAndJoinsTheirCluster(int expected, @Nullable String seed, String awaited)
+            throws Exception {
+        there = List.of(member("a"), member("b"));
+        answers.put("b:1", RejoinStatus.NO_CLUSTER);
+        answers.put("c:1", RejoinStatus.NOT_NOW);
+        silentSeeds = Stream.ofNullable(seed).toList();
+
+        try (LoggedLines logged = LoggedLines.of(BootstrapCheck.class.getName());
+                Background<Boolean> result =
+                        Background.start(() -> mayBootstrap(expected, SHORT))) {
+            Background.until(() -> !logged.lines().isEmpty());
+            assertThat(logged.lines().getFirst())
+                    .startsWith("WARN a has an empty disk, and waits for " + awaited);
+            there = List.of(member("a"), member("b"), member("c"));
+            silentSeeds = List.of();
+
+            assertThat(result.result()).isFalse();
+        }
+    }
+
+    @Test
+    void asksAMemberThatIsFoundAtTheLastSeedWhileTheOthersAreAsked() throws Exception {
+        there = List.of(member("a"), member("b"));
+        silentSeeds = List.of("c:2");
+        var check =
+                new BootstrapCheck(
+                        "a",
+                        () -> there,
+                        () -> silentSeeds,
+                        address -> {
+                            there = List.of(member("a"), member("b"), member("c"));
+                            silentSeeds = List.of();
+                            return Optional.of(
+                                    address.equals("b:1")
+                                            ? RejoinStatus.NO_CLUSTER
+                                            : RejoinStatus.NOT_NOW);
+                        },
+                        1,
+                        LONG);
 
         assertThat(check.mayBootstrap()).isFalse();
     }

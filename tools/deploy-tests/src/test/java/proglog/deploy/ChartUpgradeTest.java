@@ -51,7 +51,7 @@ final class ChartUpgradeTest {
         JsonNode first = settings(rendered(inOrder), 0);
 
         assertThat(first.path("bootstrap").asBoolean()).isTrue();
-        assertThat(first.has("bootstrap-expect")).isFalse();
+        assertThat(first.path("bootstrap-expect").asInt()).isOne();
         assertThat(settings(upgrade.render(), 0).path("bootstrap").asBoolean(true)).isFalse();
     }
 
