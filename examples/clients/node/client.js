@@ -21,7 +21,7 @@ const logs = new Logs(
 );
 
 const partition = new grpc.Metadata();
-partition.set('proglog-log', 'greetings'); // partition 1 would be 'greetings:1'
+partition.set('proglog-read-committed', 'greetings'); // partition 1 would be 'greetings:1'
 
 logs.produce({ record: { value: Buffer.from('hello from Node') } }, partition, (error, appended) => {
   if (error) throw error;

@@ -16,7 +16,7 @@ credentials = grpc.ssl_channel_credentials(
     private_key=(certificates / "root-key.pem").read_bytes(),
     certificate_chain=(certificates / "root.pem").read_bytes(),
 )
-partition = [("proglog-log", "greetings")]  # partition 1 would be "greetings:1"
+partition = [("proglog-read-committed", "greetings")]  # partition 1 would be "greetings:1"
 
 with grpc.secure_channel(server, credentials) as channel:
     logs = logs_pb2_grpc.LogsStub(channel)

@@ -16,7 +16,7 @@ import proglog.StandardOutput;
         mixinStandardHelpOptions = true,
         description =
                 "Prints the range of readable offsets as [first, next); for a"
-                        + " topic, one line per partition. With a cluster's address, the"
+                        + " topic, one line per partition. In a cluster, the"
                         + " range includes every record that was acknowledged before the"
                         + " call.",
         exitCodeListHeading = "%nExit codes:%n",

@@ -94,6 +94,8 @@ public final class RecordJson {
         partition.ifPresent(number -> json.append("\"partition\":").append(number).append(','));
         json.append("\"offset\":").append(shown.record().offset());
         json.append(",\"appendedAt\":\"").append(shown.record().appendedAt()).append("\",");
+        shown.timestampMillis()
+                .ifPresent(millis -> json.append("\"timestamp\":").append(millis).append(','));
         shown.key()
                 .ifPresent(key ->
                         json.append(

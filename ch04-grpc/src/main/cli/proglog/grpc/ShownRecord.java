@@ -1,5 +1,6 @@
 package proglog.grpc;
 
+import java.util.OptionalLong;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,8 +13,18 @@ import proglog.LogRecord;
 /// @param record its offset, time and value
 /// @param key its key, if it has one
 /// @param headers their names and values, in order
+/// @param timestampMillis what its producer has given it, as each of Kafka's producers does
 public record ShownRecord(
-        LogRecord record, Optional<Bytes> key, List<Map.Entry<String, Bytes>> headers) {
+        LogRecord record,
+        Optional<Bytes> key,
+        List<Map.Entry<String, Bytes>> headers,
+        OptionalLong timestampMillis) {
+
+    /// A record whose producer has given it no timestamp.
+    public ShownRecord(
+            LogRecord record, Optional<Bytes> key, List<Map.Entry<String, Bytes>> headers) {
+        this(record, key, headers, OptionalLong.empty());
+    }
 
     /// This record with `text` in place of a null key, value or header value.
     ShownRecord withNullAs(Bytes text) {
@@ -24,7 +35,8 @@ public record ShownRecord(
                 key.or(() -> Optional.of(text)),
                 headers.stream()
                         .map(one -> one.getValue().isNull() ? Map.entry(one.getKey(), text) : one)
-                        .toList());
+                        .toList(),
+                timestampMillis);
     }
 
     /// `record`, without a key and headers.

@@ -1,5 +1,12 @@
 package proglog.grpc;
 
+import proglog.v1.GetServersRequest;
+import proglog.v1.LogGrpc;
+import proglog.OffsetOutOfRangeException;
+import proglog.Deadline;
+import proglog.Consistency;
+import io.grpc.StatusRuntimeException;
+import io.grpc.Status;
 import io.grpc.ManagedChannel;
 import proglog.OffsetRange;
 
@@ -12,7 +19,29 @@ record SingleServer(ManagedChannel channel, RemoteLog log) implements LogConnect
 
     @Override
     public OffsetRange offsets() {
-        return log.offsets();
+        OffsetRange own = log.offsets();
+        if (!isReplica()) {
+            return own;
+        }
+        try { // the node may be behind or cut off, and a linearizable read asks its leader
+            var _ = log.read(Long.MAX_VALUE - 1, Consistency.LINEARIZABLE, Deadline.never());
+            return log.offsets();
+        } catch (OffsetOutOfRangeException pastEnd) {
+            return pastEnd.range();
+        }
+    }
+
+    // A node of a cluster lists its servers to every client that may read.
+    private boolean isReplica() {
+        try {
+            var _ =
+                    LogGrpc.newBlockingStub(channel)
+                            .getServers(GetServersRequest.getDefaultInstance());
+            return true;
+        } catch (StatusRuntimeException failure) {
+            Status.Code code = failure.getStatus().getCode();
+            return code != Status.Code.UNIMPLEMENTED && code != Status.Code.PERMISSION_DENIED;
+        }
     }
 
     @Override

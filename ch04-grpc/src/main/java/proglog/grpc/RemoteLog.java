@@ -84,11 +84,17 @@ public final class RemoteLog implements CommitLog {
 
     @Override
     public long offsetAt(Instant time) {
-        return offsets(
-                        GetOffsetsRequest.newBuilder()
-                                .setTimeUnixNanos(Wire.unixNanos(time))
-                                .build())
-                .getAtTime();
+        return offsetAt(time, 0);
+    }
+
+    /// The same in a log that reaches `next`. Fails if the server is too far behind to know.
+    public long offsetAt(Instant time, long next) {
+        var request = GetOffsetsRequest.newBuilder().setTimeUnixNanos(Wire.unixNanos(time));
+        GetOffsetsResponse found = offsets(request.build());
+        if (found.getAtTime() >= found.getNext() && found.getNext() < next) {
+            throw new LogUnavailableException("the server is behind, at offset " + found.getNext());
+        }
+        return found.getAtTime();
     }
 
     @Override

@@ -108,8 +108,8 @@ final class RetryingLog implements CommitLog {
 
     @Override
     public LogRecord read(long offset, Consistency consistency, Deadline deadline) {
-        long seenBefore = seen.next();
-        boolean isSeen = consistency instanceof Consistency.Local && offset < seenBefore;
+        long seenBefore = seen.readableEnd();
+        boolean isSeen = consistency instanceof Consistency.Local && offset < seen.next();
         Consistency fresh = isSeen ? Consistency.atLeast(offset) : consistency;
         try {
             // A read past the end asks for the offsets. A follower would wake, and ask the leader.
@@ -126,6 +126,21 @@ final class RetryingLog implements CommitLog {
     @Override
     public OffsetRange offsets() {
         long seenBefore = seen.next();
+        OffsetRange found = offsetsOfAnyServer();
+        if (found.next() >= seenBefore) {
+            return found;
+        }
+        try { // only a server that is not behind knows which of the seen records are committed
+            var unused =
+                    read(NamedLog.PAST_END, Consistency.atLeast(seenBefore - 1), Deadline.never());
+            return found;
+        } catch (OffsetOutOfRangeException pastEnd) {
+            return pastEnd.range();
+        }
+    }
+
+    private OffsetRange offsetsOfAnyServer() {
+        long seenBefore = seen.readableEnd();
         return withSeen(
                 onAnyServer(new Detour(), Deadline.never(), until -> log.offsets()), seenBefore);
     }
@@ -136,10 +151,11 @@ final class RetryingLog implements CommitLog {
         return new OffsetRange(found.first(), Math.max(found.next(), seenBefore));
     }
 
-    /// The response of one server, which may be behind.
+    /// The response of a server that has the readable records which this client has seen.
     @Override
     public long offsetAt(Instant time) {
-        return onAnyServer(new Detour(), Deadline.never(), until -> log.offsetAt(time));
+        long seenBefore = seen.readableEnd();
+        return onAnyServer(new Detour(), Deadline.never(), until -> log.offsetAt(time, seenBefore));
     }
 
     // Each attempt goes to a server that has not failed yet. Corruption on all servers is final.
@@ -161,7 +177,7 @@ final class RetryingLog implements CommitLog {
 
     @Override
     public LogCursor follow(long offset) {
-        OffsetRange there = offsets();
+        OffsetRange there = offsetsOfAnyServer();
         if (offset < there.first()) {
             throw new OffsetOutOfRangeException(offset, there);
         }

@@ -6,10 +6,28 @@ import java.util.concurrent.atomic.AtomicLong;
 /// can read, although the next server may be behind. Thread-safe.
 final class SeenOffsets {
 
-    /// Stays at 0.
-    static final SeenOffsets IGNORED = new SeenOffsets();
+    private final AtomicLong next;
+    private final boolean areAllReadable;
 
-    private final AtomicLong next = new AtomicLong();
+    SeenOffsets() {
+        this(new AtomicLong(), true);
+    }
+
+    private SeenOffsets(AtomicLong next, boolean areAllReadable) {
+        this.next = next;
+        this.areAllReadable = areAllReadable;
+    }
+
+    /// The same offsets for a reader of committed records, whose log may end before them: a record
+    /// that this client has appended may come after an open transaction.
+    SeenOffsets ofCommitted() {
+        return new SeenOffsets(next, false);
+    }
+
+    /// An offset that the end of the readable records has reached.
+    long readableEnd() {
+        return areAllReadable ? next.get() : 0;
+    }
 
     /// One above the highest offset seen.
     long next() {
@@ -18,7 +36,7 @@ final class SeenOffsets {
 
     /// The client has seen that the log has all offsets below `offset`.
     void add(long offset) {
-        if (offset > next.get() && this != IGNORED) {
+        if (offset > next.get()) {
             next.accumulateAndGet(offset, Math::max);
         }
     }

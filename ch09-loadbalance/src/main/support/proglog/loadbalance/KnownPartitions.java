@@ -1,5 +1,6 @@
 package proglog.loadbalance;
 
+import proglog.logs.v1.ListLogsResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,18 +46,27 @@ final class KnownPartitions {
         return partitions;
     }
 
-    /// The same partitions, each as [NamedLog#readCommitted].
-    KnownPartitions readCommitted() {
-        KnownPartitions committed = new KnownPartitions(topic, logs, NamedLog::readCommitted);
-        committed.known = known.stream().map(NamedLog::readCommitted).toList();
-        committed.askedAt = askedAt;
-        return committed;
+    /// The same partitions, each as `other` shows it.
+    KnownPartitions viewedAs(UnaryOperator<NamedLog> other) {
+        KnownPartitions viewed = new KnownPartitions(topic, logs, other);
+        viewed.known = known.stream().map(other).toList();
+        viewed.askedAt = askedAt;
+        return viewed;
     }
 
-    /// Asks the cluster for the partitions.
+    /// Asks a node for the partitions. One that is cut off may not know the latest.
     List<NamedLog> refresh() {
+        return refresh(logs.list());
+    }
+
+    /// All partitions, as a majority of the nodes confirms them.
+    List<NamedLog> confirm() {
+        return refresh(logs.list(false));
+    }
+
+    private List<NamedLog> refresh(ListLogsResponse listed) {
         Map<String, LogInfo> all = new HashMap<>();
-        logs.list().getLogsList().forEach(log -> all.put(log.getName(), log));
+        listed.getLogsList().forEach(log -> all.put(log.getName(), log));
         List<NamedLog> found = new ArrayList<>(known);
         LogInfo first = all.get(topic);
         if (first == null || first.getId() != found.getFirst().id()) {

@@ -184,10 +184,12 @@ public final class Logs {
     /// The logs on which this client has any right. While the cluster has no majority, the list is
     /// marked as stale.
     public ListLogsResponse list() {
-        return calls.read(
-                channel,
-                LogsGrpc.getListLogsMethod(),
-                ListLogsRequest.newBuilder().setAcceptsStale(true).build());
+        return list(true);
+    }
+
+    ListLogsResponse list(boolean acceptsStale) {
+        var request = ListLogsRequest.newBuilder().setAcceptsStale(acceptsStale).build();
+        return calls.read(channel, LogsGrpc.getListLogsMethod(), request);
     }
 
     /// The state of the log `name`. While the cluster has no majority, it is marked as stale.

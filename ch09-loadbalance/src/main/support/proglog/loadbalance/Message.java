@@ -1,5 +1,6 @@
 package proglog.loadbalance;
 
+import java.util.OptionalLong;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
@@ -24,6 +25,7 @@ public record Message(Optional<Bytes> key, List<Map.Entry<String, Bytes>> header
     private static final int VALUE = tag(Envelope.VALUE_FIELD_NUMBER);
     private static final int KEY = tag(Envelope.KEY_FIELD_NUMBER);
     private static final int HEADER = tag(Envelope.HEADERS_FIELD_NUMBER);
+    private static final int TIMESTAMP = Envelope.TIMESTAMP_MILLIS_FIELD_NUMBER << 3; // a varint
 
     /// Copies the headers. A null key is no key.
     public Message {
@@ -93,7 +95,13 @@ public record Message(Optional<Bytes> key, List<Map.Entry<String, Bytes>> header
 
     /// This message as a serialized `logs.v1.Envelope`.
     public Bytes toEnvelope() {
+        return toEnvelope(OptionalLong.empty());
+    }
+
+    /// The same with the timestamp that Kafka's consumers see in place of the time of the append.
+    public Bytes toEnvelope(OptionalLong timestampMillis) {
         Envelope.Builder builder = Envelope.newBuilder();
+        timestampMillis.ifPresent(builder::setTimestampMillis);
         if (!value.isNull()) {
             builder.setValue(value.shareWith(UnsafeByteOperations::unsafeWrap));
         }
@@ -133,10 +141,32 @@ public record Message(Optional<Bytes> key, List<Map.Entry<String, Bytes>> header
                 }
             }
         } catch (IOException malformed) {
-            throw new IllegalArgumentException(
-                    "a value is not an envelope: " + malformed.getMessage());
+            throw notAnEnvelope(malformed);
         }
         return new Message(key, headers, value);
+    }
+
+    /// The timestamp that a producer has put into `envelope`, in milliseconds since 1970.
+    public static OptionalLong timestampMillis(Bytes envelope) {
+        CodedInputStream in = envelope.shareWith(CodedInputStream::newInstance);
+        OptionalLong found = OptionalLong.empty();
+        try {
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                if (tag == TIMESTAMP) {
+                    found = OptionalLong.of(in.readInt64());
+                } else {
+                    in.skipField(tag);
+                }
+            }
+        } catch (IOException malformed) {
+            throw notAnEnvelope(malformed);
+        }
+        return found;
+    }
+
+    private static IllegalArgumentException notAnEnvelope(IOException malformed) {
+        return new IllegalArgumentException(
+                "a value is not an envelope: " + malformed.getMessage());
     }
 
     private static Bytes field(CodedInputStream in, Bytes envelope) throws IOException {

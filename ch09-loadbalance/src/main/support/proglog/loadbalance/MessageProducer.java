@@ -1,5 +1,6 @@
 package proglog.loadbalance;
 
+import java.util.OptionalLong;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import proglog.OffsetRange;
@@ -15,7 +16,11 @@ public final class MessageProducer implements AutoCloseable {
 
     /// Appends `message`; the future completes with its offset. See [Producer#send].
     public CompletableFuture<Long> send(Message message) {
-        return envelopes.send(message.toEnvelope());
+        return send(message, OptionalLong.empty());
+    }
+
+    CompletableFuture<Long> send(Message message, OptionalLong timestampMillis) {
+        return envelopes.send(message.toEnvelope(timestampMillis));
     }
 
     /// Appends `messages` together, all or none. See [Producer#sendAll].

@@ -25,9 +25,8 @@ final class NamedChannel extends ManagedChannel {
         this.hasEnvelopes = hasEnvelopes;
     }
 
-    // A record that this client has appended may come after an open transaction.
     SeenOffsets seen() {
-        return readsCommitted ? SeenOffsets.IGNORED : places.seen();
+        return readsCommitted ? places.seen().ofCommitted() : places.seen();
     }
 
     @Override

@@ -17,6 +17,9 @@ import proglog.logs.v1.LogsGrpc;
 /// A log of a cluster that has a name, and whose records have keys and headers. It keeps every
 /// promise of the default log, and ends with its [Proglog]. Thread-safe.
 ///
+/// Reads get only the committed records of Kafka's transactions; see [#readCommitted] and
+/// [#readUncommitted].
+///
 /// Once the log is deleted, its calls fail with a [proglog.grpc.LogReplacedException], also if the
 /// name is in use again.
 ///
@@ -37,25 +40,26 @@ public final class NamedLog {
     private final Proglog envelopes;
     private final Proglog values;
     private final Function<NamedChannel, Proglog> clients;
-    private Optional<NamedLog> committed; // guarded by this
+    private final Optional<NamedLog> committed; // empty if that is this one, which owns the other
+    private Optional<NamedLog> uncommitted = Optional.empty(); // guarded by this
     private boolean isClosed; // guarded by this
 
     /// @param clients makes a client of the log behind a channel
     NamedLog(LogPlaces places, LogCalls calls, Function<NamedChannel, Proglog> clients) {
-        this(places, calls, clients, false);
+        this(places, calls, clients, Optional.empty());
     }
 
     private NamedLog(
             LogPlaces places,
             LogCalls calls,
             Function<NamedChannel, Proglog> clients,
-            boolean readsCommitted) {
+            Optional<NamedLog> committed) {
         this.clients = clients;
-        this.committed = readsCommitted ? Optional.of(this) : Optional.empty();
+        this.committed = committed;
         this.places = places;
         this.calls = calls;
-        this.envelopes = clients.apply(new NamedChannel(places, true, readsCommitted));
-        this.values = clients.apply(new NamedChannel(places, false, readsCommitted));
+        this.envelopes = clients.apply(new NamedChannel(places, true, committed.isEmpty()));
+        this.values = clients.apply(new NamedChannel(places, false, committed.isEmpty()));
     }
 
     /// Its name.
@@ -79,6 +83,8 @@ public final class NamedLog {
 
     /// Appends `messages` at the offsets from `end` on, or throws an [UnexpectedEndException] if
     /// the log ends elsewhere. Of all calls with one `end`, at most one succeeds.
+    ///
+    /// The end counts aborted and undecided records, as the offsets of [#readUncommitted] do.
     ///
     /// After an [OutcomeUnknownException] it is safe to call it again: if the first call has
     /// appended, the second one is rejected.
@@ -114,7 +120,8 @@ public final class NamedLog {
                 envelopes.log().read(offset, Consistency.LINEARIZABLE, Deadline.never()));
     }
 
-    /// The offsets that can be read, with every record that was acknowledged before this call.
+    /// The offsets that can be read, with every record that was acknowledged before this call and
+    /// that no transaction holds back.
     public OffsetRange offsets() {
         try {
             throw new IllegalStateException("a log has the record " + read(PAST_END));
@@ -144,18 +151,24 @@ public final class NamedLog {
         return new MessageConsumer(envelopes.consumer(name));
     }
 
-    /// This log as Kafka's `isolation.level=read_committed` shows it. The records of aborted
-    /// transactions are gaps, and it ends with the last committed record before any open one.
-    public synchronized NamedLog readCommitted() {
-        if (committed.isEmpty()) {
-            committed = Optional.of(new NamedLog(places, calls, clients, true));
-            committed.filter(view -> isClosed).ifPresent(NamedLog::close);
+    /// This log as Kafka's `isolation.level=read_committed` shows it, which is the default. The
+    /// records of aborted transactions are gaps, and it ends with the last committed record before
+    /// any open one.
+    public NamedLog readCommitted() {
+        return committed.orElse(this);
+    }
+
+    /// This log with the records of aborted and open transactions, too.
+    public synchronized NamedLog readUncommitted() {
+        if (committed.isEmpty() && uncommitted.isEmpty()) {
+            uncommitted = Optional.of(new NamedLog(places, calls, clients, Optional.of(this)));
+            uncommitted.filter(view -> isClosed).ifPresent(NamedLog::close);
         }
-        return committed.orElseThrow();
+        return uncommitted.orElse(this);
     }
 
     private synchronized Optional<NamedLog> view() {
-        return committed.filter(log -> !log.equals(this));
+        return uncommitted;
     }
 
     /// This log for code that was written for the default one: records are their values alone.

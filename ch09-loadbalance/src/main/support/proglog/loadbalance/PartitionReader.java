@@ -114,7 +114,8 @@ final class PartitionReader implements AutoCloseable {
                 partition,
                 record.offset(),
                 record.appendedAt(),
-                Message.ofEnvelope(record.value()));
+                Message.ofEnvelope(record.value()),
+                Message.timestampMillis(record.value()));
     }
 
     long position() {

@@ -8,7 +8,8 @@ import proglog.Bytes;
 /// Thread-safe.
 ///
 /// Records are ordered within a partition. Producers and consumers that are in use look for added
-/// partitions every five seconds.
+/// partitions every five seconds. Consumers get only committed records, unless they are those of
+/// [#readUncommitted].
 ///
 /// ```java
 /// Topic orders = proglog.topic("orders");
@@ -39,15 +40,27 @@ public final class Topic {
         return name;
     }
 
-    /// Asks the cluster for the partitions. The index in the list is the number of the partition.
+    /// Asks a node for the partitions. The index in the list is the number of the partition.
     public List<NamedLog> partitions() {
         return partitions.refresh();
     }
 
-    /// This topic as Kafka's `isolation.level=read_committed` shows it: each partition is its
+    /// The same, with every partition that was added before this call. Needs a majority of the
+    /// nodes.
+    public List<NamedLog> confirmedPartitions() {
+        return partitions.confirm();
+    }
+
+    /// This topic with only its committed records, which is the default: each partition is its
     /// [NamedLog#readCommitted].
     public Topic readCommitted() {
-        return new Topic(name, partitions.readCommitted(), attempts);
+        return new Topic(name, partitions.viewedAs(NamedLog::readCommitted), attempts);
+    }
+
+    /// This topic with the records of aborted and open transactions, too: each partition is its
+    /// [NamedLog#readUncommitted].
+    public Topic readUncommitted() {
+        return new Topic(name, partitions.viewedAs(NamedLog::readUncommitted), attempts);
     }
 
     /// A producer with the default settings; the caller closes it.

@@ -129,10 +129,12 @@ public final class TopicConsumer implements AutoCloseable {
         return Optional.empty();
     }
 
-    /// Makes this consumer stop after the records that were acknowledged before this call.
+    /// Makes this consumer stop after the records that were acknowledged before this call, or
+    /// before an open transaction if it reads committed records. Fails unless every partition has a
+    /// leader.
     public void stopAtEnd() {
         awaitAdded();
-        var unused = partitions.refresh();
+        var unused = partitions.confirm();
         addReaders();
         stopAt(FanOut.CALLS.map(readers, PartitionReader::logEnd));
     }

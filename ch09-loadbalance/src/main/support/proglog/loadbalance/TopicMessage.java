@@ -1,5 +1,6 @@
 package proglog.loadbalance;
 
+import java.util.OptionalLong;
 import java.time.Instant;
 
 /// A record of a [Topic]. Immutable.
@@ -8,4 +9,16 @@ import java.time.Instant;
 /// @param offset the record's offset in that partition
 /// @param appendedAt when the record was appended
 /// @param message its key, headers and value
-public record TopicMessage(int partition, long offset, Instant appendedAt, Message message) {}
+/// @param timestampMillis what its producer has given it, as each of Kafka's producers does
+public record TopicMessage(
+        int partition,
+        long offset,
+        Instant appendedAt,
+        Message message,
+        OptionalLong timestampMillis) {
+
+    /// A record whose producer has given it no timestamp.
+    public TopicMessage(int partition, long offset, Instant appendedAt, Message message) {
+        this(partition, offset, appendedAt, message, OptionalLong.empty());
+    }
+}

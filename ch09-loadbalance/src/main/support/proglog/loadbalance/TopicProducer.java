@@ -1,5 +1,7 @@
 package proglog.loadbalance;
 
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,11 +38,17 @@ public final class TopicProducer implements AutoCloseable {
 
     /// Appends `message`. Blocks while the buffer of its partition is full. See [Producer#send].
     public CompletableFuture<Receipt> send(Message message) {
-        List<NamedLog> all = partitions.recent();
-        int partition =
-                message.key()
-                        .map(key -> Topic.partitionOf(key, all.size()))
-                        .orElseGet(() -> Math.floorMod(turn.getAndIncrement(), all.size()));
+        return send(message, OptionalInt.empty(), OptionalLong.empty());
+    }
+
+    /// The same with the partition and the timestamp of a record that is copied. Throws an
+    /// `IllegalArgumentException` if the topic has no such partition.
+    ///
+    /// @param timestampMillis what Kafka's consumers see in place of the time of the append
+    public CompletableFuture<Receipt> send(
+            Message message, OptionalInt chosen, OptionalLong timestampMillis) {
+        List<NamedLog> all = including(chosen.orElse(0));
+        int partition = chosen.orElseGet(() -> partitionOf(message, all.size()));
         Optional<MessageProducer> producer = producer(partition, all);
         if (producer.isEmpty()) {
             return CompletableFuture.failedFuture(
@@ -50,12 +58,29 @@ public final class TopicProducer implements AutoCloseable {
         CompletableFuture<Receipt> receipt = new SendFuture<>();
         var unused =
                 producer.get()
-                        .send(message)
+                        .send(message, timestampMillis)
                         .handle((offset, failure) ->
                                 failure == null
                                         ? receipt.complete(new Receipt(partition, offset))
                                         : receipt.completeExceptionally(failure));
         return receipt;
+    }
+
+    private List<NamedLog> including(int partition) {
+        List<NamedLog> recent = partitions.recent();
+        List<NamedLog> all = partition < recent.size() ? recent : partitions.confirm();
+        if (partition < 0 || partition >= all.size()) {
+            throw new IllegalArgumentException(
+                    "the topic has no partition %s; its last partition is %s"
+                            .formatted(partition, all.size() - 1));
+        }
+        return all;
+    }
+
+    private int partitionOf(Message message, int count) {
+        return message.key()
+                .map(key -> Topic.partitionOf(key, count))
+                .orElseGet(() -> Math.floorMod(turn.getAndIncrement(), count));
     }
 
     private synchronized Optional<MessageProducer> producer(int partition, List<NamedLog> all) {

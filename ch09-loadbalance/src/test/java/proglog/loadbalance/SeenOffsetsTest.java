@@ -1,5 +1,6 @@
 package proglog.loadbalance;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -63,5 +64,17 @@ final class SeenOffsetsTest {
 
         assertThat(log.offsets()).isEqualTo(new OffsetRange(0, 9));
         assertThat(log.offsets()).isEqualTo(new OffsetRange(1, 9));
+    }
+
+    @Test
+    void aTimeIsLookedUpAgainIfTheServerLacksRecordsThatTheClientHasSeen() {
+        seen.add(9);
+        channel.willRespond(
+                range(0, 3).toBuilder().setAtTime(3).build(),
+                range(0, 9).toBuilder().setAtTime(7).build(),
+                range(0, 3).toBuilder().setAtTime(2).build());
+
+        assertThat(log.offsetAt(Instant.EPOCH)).isEqualTo(7);
+        assertThat(log.offsetAt(Instant.EPOCH)).isEqualTo(2);
     }
 }

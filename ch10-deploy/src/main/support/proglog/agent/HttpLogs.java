@@ -1,5 +1,6 @@
 package proglog.agent;
 
+import java.util.regex.Pattern;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.Map;
@@ -17,12 +18,13 @@ import proglog.named.Partition;
 import proglog.observability.AdminServer;
 
 /// Chapter 1's routes on the admin port: at `/` for the default log, and below `/logs/NAME` for a
-/// named one. Thread-safe.
+/// named one. They read only committed records, except below `/logs/NAME/read_uncommitted`.
+/// Thread-safe.
 record HttpLogs(CommitLog defaultLog, NamedLogs logs) {
 
     private static final String LOGS = "/logs/";
     // Not a parameter, which an earlier version would ignore.
-    private static final String COMMITTED = "/read_committed";
+    private static final Pattern ISOLATION = Pattern.compile("^/read_(un)?committed(?=/records/)");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     void addTo(AdminServer admin) {
@@ -63,7 +65,8 @@ record HttpLogs(CommitLog defaultLog, NamedLogs logs) {
             return Response.error(404, "there is no such log; see proglog log list");
         }
         String path = parts.length == 1 ? "/" : "/" + parts[1];
-        boolean readsCommitted = path.startsWith(COMMITTED + "/records/");
+        boolean readsCommitted =
+                !request.method().equals("POST") && !path.startsWith("/read_uncommitted/");
         try (CommitLog log =
                 new RemoteLog(
                         readsCommitted ? NamedLogs.readCommitted(replica.get()) : replica.get())) {
@@ -71,7 +74,7 @@ record HttpLogs(CommitLog defaultLog, NamedLogs logs) {
                     NamedLogs.plain(log),
                     new Request(
                             request.method(),
-                            readsCommitted ? path.substring(COMMITTED.length()) : path,
+                            ISOLATION.matcher(path).replaceFirst(""),
                             request.query(),
                             request.headers(),
                             request.body(),

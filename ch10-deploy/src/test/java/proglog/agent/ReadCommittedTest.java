@@ -84,7 +84,7 @@ final class ReadCommittedTest {
     @BeforeEach
     void write() throws IOException {
         name = "orders-" + ++tests;
-        committed = root.logs().create(name).readCommitted();
+        committed = root.logs().create(name);
         producer =
                 kafka.producer("root", "transactional.id", name + "-app", "retry.backoff.ms", 10);
         producer.initTransactions();
@@ -127,7 +127,9 @@ final class ReadCommittedTest {
             assertThatThrownBy(() -> committed.read(hidden))
                     .isInstanceOf(OffsetOutOfRangeException.class);
         }
-        assertThat(root.log(name).read(5).offset()).isEqualTo(5);
+        assertThat(committed.values().log().offsets()).isEqualTo(new OffsetRange(0, 4));
+        assertThat(committed.readUncommitted().read(5).offset()).isEqualTo(5);
+        assertThat(committed.readUncommitted().readCommitted()).isSameAs(committed);
         assertThat(readToTheEnd()).containsExactly(1L, 3L);
         assertThat(readToTheEnd()).isEmpty();
 
@@ -222,8 +224,8 @@ final class ReadCommittedTest {
         }
 
         assertThat(readToTheEnd()).isEmpty();
-        assertThat(consume("--log")).doesNotContain("pen");
-        assertThat(consume("--topic")).doesNotContain("pen");
+        assertThat(consume("--log").lines()).doesNotContain("pen");
+        assertThat(consume("--topic").lines()).doesNotContain("pen");
         assertThat(committed.offsets()).isEqualTo(new OffsetRange(4, 4));
         producer.commitTransaction();
         Background.until(() -> committed.offsets().next() == 6);
@@ -236,13 +238,12 @@ final class ReadCommittedTest {
                 agents.certificates(),
                 "consume",
                 option + "=" + name,
-                "--name=audit",
-                "--isolation-level=read_committed");
+                "--name=audit");
     }
 
     private List<Long> readToTheEnd() throws InterruptedException {
         List<Long> offsets = new ArrayList<>();
-        try (TopicConsumer consumer = root.topic(name).readCommitted().consumer("audit")) {
+        try (TopicConsumer consumer = root.topic(name).consumer("audit")) {
             consumer.stopAtEnd();
             while (consumer.hasNext()) {
                 offsets.add(consumer.next().offset());
@@ -276,6 +277,10 @@ final class ReadCommittedTest {
                     .map(offset -> "/logs/%s/read_committed/records/%s".formatted(name, offset))
                     .map(path -> agents.admin(node, path).statusCode())
                     .containsExactly(404, 200, 404, 404);
+            assertThat(List.of("records/2", "records/3", "read_uncommitted/records/2"))
+                    .map(path ->
+                            agents.admin(node, "/logs/%s/%s".formatted(name, path)).statusCode())
+                    .containsExactly(404, 200, 200);
             for (String path : List.of("topics/%s/records", "logs/%s/latest")) {
                 assertThat(agents.admin(node, "/console/" + path.formatted(name)).body())
                         .containsPattern("(?s)\"offset\":5,.*\"undecided\".*\"offset\":4,")

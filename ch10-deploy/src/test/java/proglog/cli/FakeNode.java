@@ -86,6 +86,8 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
 
     private static final Metadata.Key<String> HEADER =
             Metadata.Key.of("proglog-log", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> COMMITTED =
+            Metadata.Key.of("proglog-read-committed", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<String> LOG = Context.key("log");
 
     final List<GroupInfo> groups = new CopyOnWriteArrayList<>();
@@ -96,6 +98,9 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
 
     /// The calls that have arrived, named in the same way.
     final Set<String> calls = ConcurrentHashMap.newKeySet();
+
+    /// The logs that only a list has which a majority has confirmed.
+    final Set<String> latest = ConcurrentHashMap.newKeySet();
 
     final AtomicBoolean isStale = new AtomicBoolean();
     final AtomicInteger hidden = new AtomicInteger();
@@ -209,7 +214,9 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
     @Override
     public void listLogs(ListLogsRequest request, StreamObserver<ListLogsResponse> call) {
         var all = ListLogsResponse.newBuilder().setIsStale(isStale.get()).setHidden(hidden.get());
-        logs.values().forEach(log -> all.addLogs(withEnd(log)));
+        logs.values().stream()
+                .filter(log -> !request.getAcceptsStale() || !latest.contains(log.getName()))
+                .forEach(log -> all.addLogs(withEnd(log)));
         respond(call, all.build());
     }
 
@@ -366,7 +373,9 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
         @Override
         public <Q, R> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-            String log = Objects.requireNonNullElse(headers.get(HEADER), "");
+            String log =
+                    Objects.requireNonNullElse(
+                            headers.get(headers.containsKey(COMMITTED) ? COMMITTED : HEADER), "");
             String name = call.getMethodDescriptor().getBareMethodName() + " " + log;
             calls.add(name);
             Status failure = failures.get(name);

@@ -29,6 +29,10 @@ final class JsonMessagesTest {
                     {"key":7,"text":"a"}                 | "key" must be a string
                     {"text":"a","base64":"YQ=="}         | use either
                     {"base64":"!"}                       | not valid base64
+                    {"text":"a","partition":-1}          | "partition" must be
+                    {"text":"a","partition":"1"}         | "partition" must be
+                    {"text":"a","timestamp":1.5}         | "timestamp" must be
+                    {"text":"a","appendedAt":"today"}    | "appendedAt" must be
                     {"text":"\\ud800"}                   | unpaired surrogate
                     {"text":"a","headers":{"a":"b"}}     | must be an array
                     {"text":"a","headers":[{"text":""}]} | "name" must be a string
@@ -55,7 +59,7 @@ final class JsonMessagesTest {
                         + "\"headers\":[{\"name\":\"h\",\"text\":null}]}";
 
         assertThat(JsonMessages.parse(Bytes.utf8(line)))
-                .contains(Message.of("v").withKey("k").withHeader("h", Bytes.NULL));
+                .contains(InputRecord.of(Message.of("v").withKey("k").withHeader("h", Bytes.NULL)));
     }
 
     @Test

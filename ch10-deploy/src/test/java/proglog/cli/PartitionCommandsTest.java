@@ -175,7 +175,10 @@ final class PartitionCommandsTest {
                                 .printed())
                 .isEqualTo("0\n1\n2\n3\n");
         lines(run("", "consume --topic dead -J").records(), "produce --topic dead -J");
-        assertThat(run("", "consume --log dead -J").records().replaceAll("\"offset.*?Z\",", ""))
+        assertThat(
+                        run("", "consume --log dead -J")
+                                .records()
+                                .replaceAll("\"offset.*?Z\",(\"timestamp\":\\d+,)?", ""))
                 .isEqualTo(records + records);
 
         TestCli.Result broken =

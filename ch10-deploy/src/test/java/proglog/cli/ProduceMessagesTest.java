@@ -134,6 +134,7 @@ final class ProduceMessagesTest {
         "--null x, add --log or --topic",
         "-H a=b, add --log or --topic",
         "--log one -J -K :, remove -K and --null",
+        "--log one -J --repartition, --repartition needs -J and --topic",
         "--log one -J --null x, remove -K and --null",
         "--log one --key-delimiter=, --key-delimiter is empty",
         "--log one -H =b, '--record-header is name=value, not =b'",
@@ -184,5 +185,22 @@ final class ProduceMessagesTest {
         }
 
         assertThat(((ManagedChannel) connection.channel()).isShutdown()).isTrue();
+    }
+
+    @Test
+    void aCopyStopsBeforeAPartitionThatTheTopicLacks() {
+        String[] lines = {
+            "{\"partition\":1,\"text\":\"a\"}",
+            "{\"partition\":2,\"key\":\"k\",\"text\":\"b\"}",
+            "{\"partition\":0,\"text\":\"c\"}"
+        };
+
+        assertThat(String.join("\n", node.rows(2, "produce --topic two -J", lines)))
+                .contains("line 2 ", "from partition 2, and the last partition of 'two' is 1");
+        assertThat(node.messages("two:1")).containsExactly(Message.of("a"));
+        assertThat(node.messages("two")).isEmpty();
+
+        node.rows(0, "produce --topic one -J --repartition", lines);
+        assertThat(node.messages("one")).hasSize(3);
     }
 }

@@ -124,4 +124,17 @@ final class TopicPrinterTest {
             assertThat(seen.toString(StandardCharsets.UTF_8)).endsWith("y\n");
         }
     }
+
+    @Test
+    void noPartitionIsLeftOutBecauseANodeHasNotHeardOfIt() throws InterruptedException {
+        node.latest.add("t:1");
+
+        assertThat(node.rows(0, "consume --topic t")).containsExactlyInAnyOrder("a", "b", "c", "x");
+        assertThat(node.rows(0, "offsets --topic t")).containsExactly("0 [0, 3)", "1 [0, 1)");
+        try (Proglog cluster = node.connect();
+                TopicConsumer consumer = cluster.topic("t").consumer()) {
+            consumer.stopAtEnd();
+            assertThat(consumer.positions()).hasSize(2);
+        }
+    }
 }

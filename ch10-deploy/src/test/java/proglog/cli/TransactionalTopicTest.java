@@ -1,5 +1,16 @@
 package proglog.cli;
 
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import java.util.stream.Stream;
+import java.util.Arrays;
+import java.util.ArrayList;
+import java.time.Duration;
+import java.io.ByteArrayInputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -90,7 +101,7 @@ final class TransactionalTopicTest {
     }
 
     private String committed(String options) {
-        TestCli.Result result = run("consume --isolation-level read_committed " + options);
+        TestCli.Result result = run("consume " + options);
         assertThat(result.exitCode()).as(result.printed()).isZero();
         return result.records();
     }
@@ -98,7 +109,8 @@ final class TransactionalTopicTest {
     @ParameterizedTest
     @ValueSource(strings = {"--topic orders", "--log orders"})
     void consumePrintsCommittedRecordsFromEveryStartAndEnds(String orders) {
-        assertThat(run("consume " + orders).records()).isEqualTo("no\npen\nno\nink\nno\nopen\n");
+        assertThat(run("consume --isolation-level read_uncommitted " + orders).records())
+                .isEqualTo("no\npen\nno\nink\nno\nopen\n");
         assertThat(committed(orders)).isEqualTo("pen\nink\n");
         assertThat(committed(orders + " --since 1h")).isEqualTo("pen\nink\n");
         assertThat(committed(orders + " --tail 2")).isEqualTo("pen\nink\n");
@@ -117,8 +129,101 @@ final class TransactionalTopicTest {
         assertThat(committed(audit)).isEqualTo("ink\n");
         assertThat(run("positions --log orders").printed()).containsPattern(option + " +4 +0");
 
-        assertThat(run("consume " + audit).records()).isEqualTo("no\nopen\n");
+        assertThat(run("consume --isolation-level read_uncommitted " + audit).records())
+                .isEqualTo("no\nopen\n");
         assertThat(committed(audit)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--topic orders", "--log orders", "--log orders --name told"})
+    void consumeSaysThatItStopsAtAnOpenTransaction(String orders) {
+        assertThat(run("consume " + orders).printed())
+                .contains("'orders' has an open transaction at offset 5", "are left out");
+        assertThat(run("consume --isolation-level read_uncommitted " + orders).printed())
+                .doesNotContain("transaction");
+    }
+
+    @Test
+    void aCopyHasTheCommittedRecordsWithTheirPartitionsAndTimestamps() throws Exception {
+        assertThat(run("topic create prices copy --partitions 3").exitCode()).isZero();
+        byte[] binary = {(byte) 0xff, 0, '\n'};
+        List<Header> headers = List.of(new RecordHeader("h", binary), new RecordHeader("h", null));
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", kafka, "transactional.id", "prices");
+        try (var producer =
+                new KafkaProducer<>(
+                        settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("prices", binary)).get();
+            producer.abortTransaction();
+            producer.beginTransaction();
+            for (int partition = 0; partition < 3; partition++) {
+                long millis = 1_000L * partition;
+                var _ =
+                        producer.send(
+                                new ProducerRecord<>(
+                                        "prices", partition, millis, binary, null, List.of()));
+                var _ =
+                        producer.send(
+                                new ProducerRecord<>(
+                                        "prices", partition, millis + 7, null, binary, headers));
+            }
+            producer.commitTransaction();
+        }
+        assertThat(produce("own\n", "--topic", "prices").exitCode()).isZero();
+        Background.until(() -> committed("--topic prices -J").lines().count() == 7);
+
+        TestCli.Result copied = produce(committed("--topic prices -J"), "--topic", "copy", "-J");
+
+        assertThat(copied.exitCode()).as(copied.printed()).isZero();
+        assertThat(committed("--topic copy -J")).hasLineCount(7);
+        assertThat(asKafkaReads("copy", 7))
+                .containsExactlyInAnyOrderElementsOf(asKafkaReads("prices", 7));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka))) {
+            var last = new TopicPartition("copy", 2);
+            var found = admin.listOffsets(Map.of(last, OffsetSpec.forTimestamp(2_001)));
+            assertThat(found.partitionResult(last).get().timestamp()).isEqualTo(2_007);
+        }
+    }
+
+    private TestCli.Result produce(String lines, String... options) {
+        return cli.run(
+                new ByteArrayInputStream(lines.getBytes(StandardCharsets.ISO_8859_1)),
+                Stream.concat(Stream.of("produce"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    private List<String> asKafkaReads(String topic, int count) {
+        Map<String, Object> settings =
+                Map.of(
+                        "bootstrap.servers",
+                        kafka,
+                        "isolation.level",
+                        "read_committed",
+                        "auto.offset.reset",
+                        "earliest",
+                        "fetch.max.wait.ms",
+                        10);
+        List<String> records = new ArrayList<>();
+        try (var consumer =
+                new KafkaConsumer<>(
+                        settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.assign(Stream.of(0, 1, 2).map(one -> new TopicPartition(topic, one)).toList());
+            Background.until(() -> {
+                for (var one : consumer.poll(Duration.ofMillis(50))) {
+                    records.add(
+                            "%s %s %s %s %s"
+                                    .formatted(
+                                            one.partition(),
+                                            one.timestamp(),
+                                            Arrays.toString(one.key()),
+                                            Arrays.toString(one.value()),
+                                            one.headers()));
+                }
+                return records.size() >= count;
+            });
+        }
+        return records;
     }
 
     @Test

@@ -353,7 +353,8 @@ public final class NamedLogs implements AutoCloseable {
         return new ShownRecord(
                 new LogRecord(envelope.offset(), envelope.appendedAt(), message.value()),
                 message.key(),
-                message.headers());
+                message.headers(),
+                Message.timestampMillis(envelope.value()));
     }
 
     /// A channel to the [Backups] of `partition`; empty if the partition was deleted.

@@ -25,11 +25,11 @@ record ClusterConnection(Proglog client, Proglog cluster) implements LogConnecti
         this(cluster, cluster);
     }
 
-    /// The same connection for the log `name`, whose values are envelopes. Closes this one if that
-    /// fails.
+    /// The same connection for the log `name`, whose values are envelopes, and whose offsets
+    /// include uncommitted records. Closes this one if that fails.
     ClusterConnection named(String name) {
         try {
-            return new ClusterConnection(cluster.log(name).envelopes(), cluster);
+            return new ClusterConnection(cluster.log(name).readUncommitted().envelopes(), cluster);
         } catch (RuntimeException failure) {
             close();
             throw failure;

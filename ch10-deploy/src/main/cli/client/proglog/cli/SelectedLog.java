@@ -13,7 +13,7 @@ import proglog.loadbalance.Topic;
 record SelectedLog(Optional<String> name, ClusterConnection connection) {
 
     static List<SelectedLog> partitions(Topic topic, Proglog cluster) {
-        return topic.partitions().stream()
+        return topic.readUncommitted().confirmedPartitions().stream()
                 .map(log ->
                         new SelectedLog(
                                 Optional.of(log.name()),

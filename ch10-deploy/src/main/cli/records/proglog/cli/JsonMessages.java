@@ -1,5 +1,9 @@
 package proglog.cli;
 
+import java.time.format.DateTimeParseException;
+import java.time.Instant;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,7 +38,7 @@ final class JsonMessages {
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .build();
 
-    // The last three say where the record was, and are ignored.
+    // A copy gets an offset of its own.
     private static final List<String> RECORD_FIELDS =
             List.of(
                     "key",
@@ -43,6 +47,7 @@ final class JsonMessages {
                     "text",
                     "base64",
                     "partition",
+                    "timestamp",
                     "offset",
                     "appendedAt");
     private static final List<String> HEADER_FIELDS = List.of("name", "text", "base64");
@@ -52,9 +57,9 @@ final class JsonMessages {
 
     private JsonMessages() {}
 
-    /// The message in `line`; empty if the line is blank. Throws an `IllegalArgumentException` if
-    /// it is invalid.
-    static Optional<Message> parse(Bytes line) {
+    /// The record in `line`; empty if the line is blank. Throws an `IllegalArgumentException` if it
+    /// is invalid.
+    static Optional<InputRecord> parse(Bytes line) {
         String text = decode(line);
         if (text.isBlank()) {
             return Optional.empty();
@@ -64,11 +69,44 @@ final class JsonMessages {
             throw new IllegalArgumentException("a record must be a JSON object; " + ARRAY_ADVICE);
         }
         requireFields(record, "a record", RECORD_FIELDS);
-        return Optional.of(
+        Message message =
                 new Message(
                         bytes(record, "key", "keyBase64"),
                         headers(record.path("headers")),
-                        value(record, "a record")));
+                        value(record, "a record"));
+        return Optional.of(new InputRecord(message, partition(record), timestampMillis(record)));
+    }
+
+    private static OptionalInt partition(JsonNode record) {
+        if (!record.hasNonNull("partition")) {
+            return OptionalInt.empty();
+        }
+        JsonNode number = record.path("partition");
+        if (!number.isInt() || number.intValue() < 0) {
+            throw new IllegalArgumentException("\"partition\" must be a whole number from 0 on");
+        }
+        return OptionalInt.of(number.intValue());
+    }
+
+    // Kafka's consumers see the time of the append if the producer has given no timestamp.
+    private static OptionalLong timestampMillis(JsonNode record) {
+        if (record.hasNonNull("timestamp")) {
+            JsonNode number = record.path("timestamp");
+            if (!number.isInt() && !number.isLong()) {
+                throw new IllegalArgumentException(
+                        "\"timestamp\" must be a whole number of milliseconds since 1970");
+            }
+            return OptionalLong.of(number.longValue());
+        }
+        if (!record.hasNonNull("appendedAt")) {
+            return OptionalLong.empty();
+        }
+        try {
+            return OptionalLong.of(Instant.parse(string(record, "appendedAt")).toEpochMilli());
+        } catch (DateTimeParseException | ArithmeticException malformed) {
+            throw new IllegalArgumentException(
+                    "\"appendedAt\" must be a time such as 2026-11-20T08:30:00Z", malformed);
+        }
     }
 
     // Any line may begin with a byte-order mark, because the input may be several joined files.

@@ -1,5 +1,8 @@
 package proglog.cli;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import proglog.loadbalance.Topic;
 import io.grpc.Channel;
 import java.io.IOException;
 import java.util.List;
@@ -45,9 +48,17 @@ final class MessageOptions extends LogOptions {
     @Option(
             names = {"-J", "--json"},
             description =
-                    "Each line is a record as consume -J prints it, with its key, headers and"
-                            + " value. Blank lines are skipped.")
+                    "Each line is a record as consume -J prints it, with its key, headers, value"
+                            + " and timestamp, and with --topic its partition. Blank lines are"
+                            + " skipped.")
     private boolean readsJson;
+
+    @Option(
+            names = "--repartition",
+            description =
+                    "With -J and --topic: choose each record's partition by its key, and not by"
+                            + " its field \"partition\".")
+    private boolean repartitions;
 
     @Option(
             names = "--null",
@@ -63,6 +74,9 @@ final class MessageOptions extends LogOptions {
 
     @Override
     public LogConnection connect() throws IOException {
+        if (repartitions && !(readsJson && topic().isPresent())) {
+            throw new IllegalArgumentException("--repartition needs -J and --topic");
+        }
         if (!hasPartitions()
                 && (key.isPresent()
                         || delimiter.isPresent()
@@ -73,15 +87,12 @@ final class MessageOptions extends LogOptions {
         if (!hasPartitions() && !readsJson) {
             return super.connect();
         }
-        Function<Bytes, Optional<Message>> parser = parser();
+        Function<Bytes, Optional<InputRecord>> parser = parser();
         if (topic().isPresent()) {
             ClusterConnection cluster = cluster();
             return new Wrapping(
                     cluster,
-                    () ->
-                            MessageSender.toTopic(
-                                    checked(parser, cluster, topic().orElseThrow()),
-                                    cluster.cluster().topic(topic().orElseThrow()).producer()));
+                    () -> toTopic(checked(parser, cluster, topic().orElseThrow()), cluster));
         }
         LogConnection log = super.connect();
         return new Wrapping(
@@ -93,31 +104,58 @@ final class MessageOptions extends LogOptions {
                                 : MessageSender.toDefaultLog(parser, log.sender()));
     }
 
+    private MessageSender toTopic(
+            Function<Bytes, Optional<InputRecord>> parser, ClusterConnection cluster) {
+        Topic topic = cluster.cluster().topic(topic().orElseThrow());
+        UnaryOperator<InputRecord> placed =
+                repartitions ? InputRecord::withoutPartition : fitting(topic);
+        return MessageSender.toTopic(line -> parser.apply(line).map(placed), topic.producer());
+    }
+
+    private static UnaryOperator<InputRecord> fitting(Topic topic) {
+        AtomicInteger count = new AtomicInteger(1);
+        return record -> {
+            int partition = record.partition().orElse(0);
+            if (partition >= count.get()) {
+                int known = topic.partitions().size();
+                count.set(partition < known ? known : topic.confirmedPartitions().size());
+            }
+            if (partition >= count.get()) {
+                throw new IllegalArgumentException(
+                        ("the record is from partition %s, and the last partition of '%s' is %s;"
+                             + " copy into a topic with as many partitions as the source, or add"
+                             + " --repartition")
+                                .formatted(partition, topic.name(), count.get() - 1));
+            }
+            return record;
+        };
+    }
+
     // A server would reject the whole batch, without saying which line is wrong.
-    private static Function<Bytes, Optional<Message>> checked(
-            Function<Bytes, Optional<Message>> parser, ClusterConnection cluster, String log) {
+    private static Function<Bytes, Optional<InputRecord>> checked(
+            Function<Bytes, Optional<InputRecord>> parser, ClusterConnection cluster, String log) {
         LogInfo info = cluster.cluster().logs().describe(log);
         boolean needsKeys = info.getSettingsOrDefault("cleanup.policy", "").contains("compact");
         long limit = Long.parseLong(info.getSettingsOrDefault("max.message.bytes", "-1"));
         return line ->
                 parser.apply(line)
-                        .map(message -> {
-                            if (needsKeys && message.key().isEmpty()) {
+                        .map(record -> {
+                            if (needsKeys && record.message().key().isEmpty()) {
                                 throw new IllegalArgumentException(
                                         "the log is compacted, so each record needs a key; see"
                                                 + " --key and --key-delimiter");
                             }
-                            if (limit >= 0 && message.toEnvelope().length() > limit) {
+                            if (limit >= 0 && record.toEnvelope().length() > limit) {
                                 throw new IllegalArgumentException(
                                         "the record exceeds the topic's max.message.bytes, which is"
                                                 + " "
                                                 + limit);
                             }
-                            return message;
+                            return record;
                         });
     }
 
-    private Function<Bytes, Optional<Message>> parser() {
+    private Function<Bytes, Optional<InputRecord>> parser() {
         if (readsJson && (delimiter.isPresent() || nullText.isPresent())) {
             throw new IllegalArgumentException(
                     "with -J, keys and null values are part of the JSON: remove -K and --null");
@@ -132,15 +170,18 @@ final class MessageOptions extends LogOptions {
                         recordHeaders.stream().map(MessageOptions::header).toList(),
                         Bytes.EMPTY);
         if (readsJson) {
-            return line -> JsonMessages.parse(line).map(message -> merged(message, usual));
+            return line ->
+                    JsonMessages.parse(line)
+                            .map(record -> record.with(merged(record.message(), usual)));
         }
         Optional<Bytes> tombstone = nullText.map(Escapes::decode);
         return line -> {
             Message message = message(line, between, usual);
             return Optional.of(
-                    tombstone.filter(message.value()::equals).isPresent()
-                            ? new Message(message.key(), message.headers(), Bytes.NULL)
-                            : message);
+                    InputRecord.of(
+                            tombstone.filter(message.value()::equals).isPresent()
+                                    ? new Message(message.key(), message.headers(), Bytes.NULL)
+                                    : message));
         };
     }
 

@@ -21,44 +21,54 @@ final class MessageSender implements LogConnection.Sender {
     private static final Appended BLANK = new Appended(OptionalInt.empty(), new OffsetRange(0, 0));
 
     private interface Destination {
-        List<CompletableFuture<Appended>> send(List<Message> messages) throws InterruptedException;
+        List<CompletableFuture<Appended>> send(List<InputRecord> messages)
+                throws InterruptedException;
     }
 
-    private final Function<Bytes, Optional<Message>> parser; // empty for a blank line
+    private final Function<Bytes, Optional<InputRecord>> parser; // empty for a blank line
     private final Destination destination;
     private final Runnable finish;
     private boolean hasFailed;
 
     private MessageSender(
-            Function<Bytes, Optional<Message>> parser, Destination destination, Runnable finish) {
+            Function<Bytes, Optional<InputRecord>> parser,
+            Destination destination,
+            Runnable finish) {
         this.parser = parser;
         this.destination = destination;
         this.finish = finish;
     }
 
-    static MessageSender toTopic(Function<Bytes, Optional<Message>> parser, TopicProducer topic) {
+    static MessageSender toTopic(
+            Function<Bytes, Optional<InputRecord>> parser, TopicProducer topic) {
         return new MessageSender(
                 parser,
                 messages ->
                         messages.stream()
-                                .map(one -> topic.send(one).thenApply(MessageSender::appended))
+                                .map(one ->
+                                        topic.send(
+                                                        one.message(),
+                                                        one.partition(),
+                                                        one.timestampMillis())
+                                                .thenApply(MessageSender::appended))
                                 .toList(),
                 () -> {});
     }
 
     static MessageSender toPartition(
-            Function<Bytes, Optional<Message>> parser, LogConnection.Sender log) {
+            Function<Bytes, Optional<InputRecord>> parser, LogConnection.Sender log) {
         return new MessageSender(
                 parser,
-                messages -> log.append(messages.stream().map(Message::toEnvelope).toList()),
+                messages -> log.append(messages.stream().map(InputRecord::toEnvelope).toList()),
                 log::finish);
     }
 
     static MessageSender toDefaultLog(
-            Function<Bytes, Optional<Message>> parser, LogConnection.Sender log) {
+            Function<Bytes, Optional<InputRecord>> parser, LogConnection.Sender log) {
         return new MessageSender(
                 line -> parser.apply(line).map(MessageSender::requirePlain),
-                messages -> log.append(messages.stream().map(Message::value).toList()),
+                messages ->
+                        log.append(messages.stream().map(one -> one.message().value()).toList()),
                 log::finish);
     }
 
@@ -68,11 +78,12 @@ final class MessageSender implements LogConnection.Sender {
                 new OffsetRange(receipt.offset(), receipt.offset() + 1));
     }
 
-    private static Message requirePlain(Message message) {
+    private static InputRecord requirePlain(InputRecord record) {
+        Message message = record.message();
         if (message.key().isPresent() || !message.headers().isEmpty() || message.value().isNull()) {
             throw needsTopic();
         }
-        return message;
+        return record;
     }
 
     static IllegalArgumentException needsTopic() {
@@ -92,7 +103,7 @@ final class MessageSender implements LogConnection.Sender {
         List<CompletableFuture<Appended>> results = new ArrayList<>();
         Iterator<Bytes> rest = lines.iterator();
         while (rest.hasNext() && !hasFailed) {
-            List<Message> messages = new ArrayList<>();
+            List<InputRecord> messages = new ArrayList<>();
             Optional<CompletableFuture<Appended>> unsent = parse(rest, messages);
             results.addAll(messages.isEmpty() ? List.of() : destination.send(messages));
             unsent.ifPresent(results::add);
@@ -102,10 +113,10 @@ final class MessageSender implements LogConnection.Sender {
 
     // Stops after a line that holds no message, and returns the result of that line.
     private Optional<CompletableFuture<Appended>> parse(
-            Iterator<Bytes> lines, List<Message> messages) {
+            Iterator<Bytes> lines, List<InputRecord> messages) {
         try {
             while (lines.hasNext()) {
-                Optional<Message> message = parser.apply(lines.next());
+                Optional<InputRecord> message = parser.apply(lines.next());
                 if (message.isEmpty()) {
                     return Optional.of(CompletableFuture.completedFuture(BLANK));
                 }

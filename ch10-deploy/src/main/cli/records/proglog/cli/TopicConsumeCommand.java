@@ -1,5 +1,11 @@
 package proglog.cli;
 
+import proglog.logs.v1.LogInfo;
+import proglog.loadbalance.Logs;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import java.util.List;
+import java.io.PrintWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
@@ -35,9 +41,12 @@ final class TopicConsumeCommand extends ConsumeCommand {
             names = "--isolation-level",
             paramLabel = "read_uncommitted|read_committed",
             description =
-                    "With read_committed, skip the records of aborted transactions, and stop or"
-                            + " wait at the first open one. Default: read_uncommitted.")
-    private IsolationLevel isolation = IsolationLevel.read_uncommitted;
+                    "read_committed skips the records of aborted transactions, and stops or waits"
+                        + " at the first open one. read_uncommitted prints all records. Default:"
+                        + " read_committed.")
+    private IsolationLevel isolation = IsolationLevel.read_committed;
+
+    @Spec private CommandSpec command = CommandSpec.create();
 
     private final LogOptions server;
 
@@ -56,19 +65,55 @@ final class TopicConsumeCommand extends ConsumeCommand {
             throw new IllegalArgumentException(
                     "--name, --from, --since and --tail all set the start: use only one");
         }
-        if (server.topic().isPresent()) {
-            try (ClusterConnection cluster = server.cluster()) {
+        if (!server.hasPartitions() && name.isEmpty()) {
+            super.print(options, out);
+            return;
+        }
+        try (ClusterConnection cluster = server.cluster()) {
+            List<String> heldBack = heldBack(cluster, options.follows());
+            if (options.follows()) {
+                note(heldBack);
+            }
+            if (server.topic().isPresent()) {
                 new TopicPrinter(cluster.cluster(), server.topic().get(), name, options)
                         .print(readsCommitted(), out);
+            } else if (name.isPresent()) {
+                resume(cluster, name.get(), options, out);
+            } else {
+                printPartition(cluster, options, out);
             }
-        } else if (name.isPresent()) {
-            resume(name.get(), options, out);
-        } else if (server.log().isPresent()
-                && (options.lastRecords().isPresent() || readsCommitted())) {
-            printPartition(options, out);
-        } else {
-            super.print(options, out);
+            if (!options.follows()) {
+                note(heldBack);
+            }
         }
+    }
+
+    // This comes before the ends are read, so it knows each older transaction that they stop at.
+    private List<String> heldBack(ClusterConnection cluster, boolean waits) {
+        if (!server.hasPartitions() || !readsCommitted()) {
+            return List.of();
+        }
+        Logs logs = cluster.cluster().logs();
+        List<LogInfo> partitions =
+                server.topic()
+                        .map(topic -> Partitions.in(Partitions.list(logs), topic))
+                        .orElseGet(() -> List.of(logs.describe(server.log().orElseThrow())));
+        return partitions.stream()
+                .filter(LogInfo::hasLastStableOffset)
+                .map(log ->
+                        ("'%s' has an open transaction at offset %s, so the records from there on"
+                                        + " %s; topic describe shows it")
+                                .formatted(
+                                        log.getName(),
+                                        log.getLastStableOffset(),
+                                        waits ? "wait for its end" : "are left out"))
+                .toList();
+    }
+
+    private void note(List<String> lines) {
+        PrintWriter err = command.commandLine().getErr();
+        lines.forEach(line -> err.println("proglog: " + line));
+        err.flush();
     }
 
     private boolean readsCommitted() {
@@ -84,27 +129,24 @@ final class TopicConsumeCommand extends ConsumeCommand {
                 .orElse(cluster);
     }
 
-    private void printPartition(ConsumeOptions options, OutputStream out)
+    private void printPartition(ClusterConnection cluster, ConsumeOptions options, OutputStream out)
             throws IOException, InterruptedException {
-        try (ClusterConnection cluster = server.cluster()) {
-            ClusterConnection view = view(cluster);
-            OffsetRange there = view.offsets();
-            long first =
-                    options.lastRecords().isPresent()
-                            ? Tail.start(
-                                    view.client()::consumer, there, options.lastRecords().get())
-                            : options.first(cluster.log(), cluster.offsets());
-            try (LogCursor consumer = view.log().follow(first)) {
-                options.print(consumer, first, there, out, () -> {});
-            }
+        ClusterConnection view = view(cluster);
+        OffsetRange there = view.offsets();
+        long first =
+                options.lastRecords().isPresent()
+                        ? Tail.start(view.client()::consumer, there, options.lastRecords().get())
+                        : options.first(cluster.log(), cluster.offsets());
+        try (LogCursor consumer = view.log().follow(first)) {
+            options.print(consumer, first, there, out, () -> {});
         }
     }
 
-    private void resume(String saved, ConsumeOptions options, OutputStream out)
+    private void resume(
+            ClusterConnection cluster, String saved, ConsumeOptions options, OutputStream out)
             throws IOException, InterruptedException {
-        try (ClusterConnection cluster = server.cluster();
-                ClusterConnection view = view(cluster);
-                Consumer consumer = view.client().consumer(saved)) {
+        ClusterConnection view = view(cluster);
+        try (Consumer consumer = view.client().consumer(saved)) {
             OffsetRange readable = view.offsets();
             // The end is later than the position, which cannot be ahead.
             OffsetRange there = new OffsetRange(readable.first(), cluster.offsets().next());

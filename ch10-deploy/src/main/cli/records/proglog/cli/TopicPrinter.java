@@ -36,15 +36,16 @@ final class TopicPrinter {
 
     /// @param name under which the positions are saved
     TopicPrinter(Proglog cluster, String topic, Optional<String> name, ConsumeOptions options) {
-        this.topic = cluster.topic(topic);
+        this.topic = cluster.topic(topic).readUncommitted();
         this.name = name;
         this.options = options;
     }
 
     void print(boolean readsCommitted, OutputStream out) throws IOException, InterruptedException {
-        Topic view = readsCommitted ? topic.readCommitted() : topic;
         ConsumeOptions.Output output = options.output(out);
-        List<NamedLog> logs = topic.partitions();
+        // A consumer without an end finds further partitions by itself.
+        List<NamedLog> logs = options.follows() ? topic.partitions() : topic.confirmedPartitions();
+        Topic view = readsCommitted ? topic.readCommitted() : topic;
         List<OffsetRange> before = name.isPresent() ? List.of() : offsets(logs);
         try (TopicConsumer consumer =
                 name.isPresent()
@@ -184,6 +185,7 @@ final class TopicPrinter {
         return new ShownRecord(
                 new LogRecord(stored.offset(), stored.appendedAt(), message.value()),
                 message.key(),
-                message.headers());
+                message.headers(),
+                stored.timestampMillis());
     }
 }

@@ -1,5 +1,6 @@
 package proglog.cli;
 
+import proglog.loadbalance.NamedLog;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -144,8 +145,11 @@ final class TopicTrimCommand extends TopicChangeCommand {
             return (_, _) -> offset;
         }
         Instant time = PositionReset.past(place.replaceFirst("^@-?", ""), "--offset end");
-        return (log, there) ->
-                Math.min(there.next(), cluster.log(log).envelopes().log().offsetAt(time));
+        return (log, there) -> {
+            NamedLog partition = cluster.log(log).readUncommitted();
+            var _ = partition.offsets(); // so that no follower responds that lacks some of them
+            return Math.min(there.next(), partition.envelopes().log().offsetAt(time));
+        };
     }
 
     private List<Integer> partitions(String topic, int count) {
