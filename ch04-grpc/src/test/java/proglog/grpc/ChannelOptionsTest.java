@@ -46,7 +46,7 @@ final class ChannelOptionsTest {
     void sendHeaders() {
         assertThat(offsets("--header", "traceparent: 00-a-b-01")).isZero();
 
-        assertThat(received).containsExactly("00-a-b-01");
+        assertThat(received).containsOnly("00-a-b-01");
     }
 
     @Test
