@@ -1,5 +1,6 @@
 package proglog.grpc;
 
+import proglog.LogUnavailableException;
 import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
 import proglog.OffsetOutOfRangeException;
@@ -28,6 +29,14 @@ record SingleServer(ManagedChannel channel, RemoteLog log) implements LogConnect
             return log.offsets();
         } catch (OffsetOutOfRangeException pastEnd) {
             return pastEnd.range();
+        } catch (NotPermittedException denied) {
+            throw denied;
+        } catch (LogUnavailableException alone) {
+            throw new LogUnavailableException(
+                    "no leader has confirmed the end of the log; start the missing nodes, or call"
+                            + " another one: "
+                            + alone.getMessage(),
+                    alone);
         }
     }
 
