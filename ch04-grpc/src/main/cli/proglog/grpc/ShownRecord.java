@@ -1,9 +1,9 @@
 package proglog.grpc;
 
-import java.util.OptionalLong;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import proglog.Bytes;
 import proglog.LogRecord;
 

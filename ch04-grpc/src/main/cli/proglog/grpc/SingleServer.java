@@ -1,15 +1,15 @@
 package proglog.grpc;
 
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import proglog.Consistency;
+import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
 import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
-import proglog.OffsetOutOfRangeException;
-import proglog.Deadline;
-import proglog.Consistency;
-import io.grpc.StatusRuntimeException;
-import io.grpc.Status;
-import io.grpc.ManagedChannel;
-import proglog.OffsetRange;
 
 /// The connection to one server. It retries nothing. Thread-safe.
 record SingleServer(ManagedChannel channel, RemoteLog log) implements LogConnection {

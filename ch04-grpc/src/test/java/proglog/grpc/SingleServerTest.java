@@ -41,7 +41,7 @@ final class SingleServerTest {
 
         assertThatThrownBy(() -> offsetsOf(new LogService(cutOff, () -> SERVERS)))
                 .isInstanceOf(LogUnavailableException.class)
-                .hasMessageContaining("no leader is known");
+                .hasMessageStartingWith("no leader has confirmed the end of the log");
     }
 
     @Test

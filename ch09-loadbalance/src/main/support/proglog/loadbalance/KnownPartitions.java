@@ -1,6 +1,5 @@
 package proglog.loadbalance;
 
-import proglog.logs.v1.ListLogsResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 
 /// The partitions of a topic, as far as this client knows. The list only grows. Thread-safe.

@@ -1,6 +1,5 @@
 package proglog.loadbalance;
 
-import java.util.OptionalLong;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import proglog.Bytes;
 import proglog.logs.v1.Envelope;
 import proglog.logs.v1.Header;

@@ -1,7 +1,7 @@
 package proglog.loadbalance;
 
-import java.util.OptionalLong;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import proglog.OffsetRange;
 

@@ -1,7 +1,7 @@
 package proglog.loadbalance;
 
-import java.util.OptionalLong;
 import java.time.Instant;
+import java.util.OptionalLong;
 
 /// A record of a [Topic]. Immutable.
 ///

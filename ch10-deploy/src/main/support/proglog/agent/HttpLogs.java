@@ -1,10 +1,10 @@
 package proglog.agent;
 
-import java.util.regex.Pattern;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.Deadline;

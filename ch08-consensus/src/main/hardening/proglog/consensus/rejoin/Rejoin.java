@@ -1,6 +1,5 @@
 package proglog.consensus.rejoin;
 
-import proglog.discovery.AtomixMembership;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -15,6 +14,7 @@ import proglog.consensus.ClusterIdentity;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.PeerNetwork;
+import proglog.discovery.AtomixMembership;
 import proglog.discovery.ClusterChoice;
 import proglog.discovery.Member;
 import proglog.discovery.Membership;

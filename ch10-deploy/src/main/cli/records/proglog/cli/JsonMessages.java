@@ -1,16 +1,16 @@
 package proglog.cli;
 
-import java.time.format.DateTimeParseException;
-import java.time.Instant;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import proglog.Bytes;
 import proglog.loadbalance.Message;
 import proglog.security.LogText;

@@ -1,15 +1,14 @@
 package proglog.cli;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
-import proglog.loadbalance.Topic;
 import io.grpc.Channel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import proglog.Bytes;
@@ -18,6 +17,7 @@ import proglog.OffsetRange;
 import proglog.grpc.Escapes;
 import proglog.grpc.LogConnection;
 import proglog.loadbalance.Message;
+import proglog.loadbalance.Topic;
 import proglog.logs.v1.LogInfo;
 
 /// The options of `produce` that give the records of a partition keys and headers. Not thread-safe.

@@ -1,15 +1,13 @@
 package proglog.cli;
 
-import proglog.logs.v1.LogInfo;
-import proglog.loadbalance.Logs;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import java.util.List;
-import java.io.PrintWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import proglog.LogCursor;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
@@ -17,6 +15,8 @@ import proglog.grpc.ConsumeCommand;
 import proglog.grpc.ConsumeOptions;
 import proglog.grpc.Terminal;
 import proglog.loadbalance.Consumer;
+import proglog.loadbalance.Logs;
+import proglog.logs.v1.LogInfo;
 import proglog.named.NamedLogs;
 
 /// `proglog consume` for topics and partitions, and with `--name` for a consumer whose offset the

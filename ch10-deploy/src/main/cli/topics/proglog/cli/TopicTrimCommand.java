@@ -1,6 +1,5 @@
 package proglog.cli;
 
-import proglog.loadbalance.NamedLog;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -23,6 +22,7 @@ import proglog.grpc.LogPlace;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Logs;
+import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
 
 /// `proglog topic trim`: what Kafka's DeleteRecords does, in all partitions.
