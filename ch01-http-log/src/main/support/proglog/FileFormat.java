@@ -59,7 +59,7 @@ public enum FileFormat {
     /// The shell command that reads `file`, which is empty for a pipe. Except for a backup, it
     /// writes the content to standard output.
     public String reader(Optional<Path> file) {
-        String name = file.map(Path::toString).map(ShellWord::of).orElse("<file>");
-        return reader + " " + name;
+        return file.map(path -> ShellCommand.of(reader).argument(path).toString())
+                .orElse(reader + " <file>");
     }
 }

@@ -48,7 +48,7 @@ public final class ShellCommand {
     public ShellCommand option(String name, Object value) {
         String word = word(value);
         // Even after a =, picocli takes a value such as --help for an option.
-        boolean isValue = isVisible(word) && (word.equals("-") || !word.startsWith("-"));
+        boolean isValue = isVisible(word) && !isLikeOption(word);
         return new ShellCommand(
                 program, arguments, with(with(options, name), word), isWritable && isValue);
     }
@@ -60,7 +60,7 @@ public final class ShellCommand {
             return Optional.empty();
         }
         Stream<List<String>> words =
-                arguments.stream().anyMatch(word -> word.startsWith("-"))
+                arguments.stream().anyMatch(ShellCommand::isLikeOption)
                         ? Stream.of(options, List.of("--"), arguments)
                         : Stream.of(arguments, options);
         StringBuilder line = new StringBuilder(program);
@@ -81,7 +81,11 @@ public final class ShellCommand {
 
     private static String word(Object value) {
         String word = value.toString();
-        return value instanceof Path && word.startsWith("-") ? "./" + word : word;
+        return value instanceof Path && isLikeOption(word) ? "./" + word : word;
+    }
+
+    private static boolean isLikeOption(String word) {
+        return word.startsWith("-") && !word.equals("-");
     }
 
     private static boolean isVisible(String word) {

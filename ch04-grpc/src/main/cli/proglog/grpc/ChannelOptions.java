@@ -92,7 +92,8 @@ public class ChannelOptions implements LogConnection.Options {
         for (String header : headers) {
             int colon = header.indexOf(':');
             if (colon < 1) {
-                throw new IllegalArgumentException("--header is name: value, not " + header);
+                // The header is not repeated, because it may hold a secret.
+                throw new IllegalArgumentException("--header is name: value, with a colon");
             }
             metadata.put(
                     Metadata.Key.of(header.substring(0, colon), Metadata.ASCII_STRING_MARSHALLER),

@@ -17,6 +17,8 @@ public final class CommandLines {
     /// ordinary one, numbers are read as [WholeNumbers], and a complaint about an argument controls
     /// no terminal.
     public static CommandLine standard(CommandLine line) {
+        // Picocli would warn of a quote in a value, and print that value as it is.
+        CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         IParameterExceptionHandler usual = line.getParameterExceptionHandler();
         return WholeNumbers.in(line)
                 .setExpandAtFiles(false)

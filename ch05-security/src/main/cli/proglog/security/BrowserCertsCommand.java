@@ -21,8 +21,8 @@ import proglog.Bytes;
         name = "browser",
         description = {
             "Puts a client's certificate and key into a file that browsers import (PKCS#12), and"
-                    + " prints the password that the browser asks for. With that file, a browser"
-                    + " can use the nodes' consoles from another machine. Delete the file"
+                    + " the password that the browser asks for into another. With them, a browser"
+                    + " can use the nodes' consoles from another machine. Delete both files"
                     + " afterwards."
         },
         footer = "  ./proglog certs browser root")
@@ -57,8 +57,12 @@ final class BrowserCertsCommand extends CertsSubcommand {
                                 "the client %s, for a browser".formatted(name),
                                 AtomicFile.SECRET,
                                 encode(client, password))
+                        .add(
+                                name + ".p12.password",
+                                "its password",
+                                AtomicFile.SECRET,
+                                Bytes.utf8(password + "\n"))
                         .write());
-        out().println("password: " + password);
         return ExitCode.OK;
     }
 

@@ -110,6 +110,14 @@ final class AccessModel {
         return fields.getOrDefault(type, List.of());
     }
 
+    /// Whether the matcher has a function such as `regexMatch`, with patterns other than `*`.
+    boolean hasOwnPatterns() {
+        return text.lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.replaceAll("\\b(keyMatch|some|where) *\\(|\\bg\\( *r\\.sub", ""))
+                .anyMatch(line -> line.matches(".*\\w\\(.*"));
+    }
+
     CasbinEngine engine(List<String> policy) {
         return CasbinEngine.over(text, policy);
     }

@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import proglog.ShellCommand;
 
 /// A file in PEM format with certificates, a private key, or both. Each exception names the file.
 /// Immutable.
@@ -51,8 +52,9 @@ record PemFile(Path path, String text) {
         }
         if (key.get().isEncrypted()) {
             throw new IOException(
-                    "%1$s is encrypted; a key without a passphrase is needed: openssl pkey -in %1$s"
-                            .formatted(path));
+                    path
+                            + " is encrypted; a key without a passphrase is needed"
+                            + ShellCommand.of("openssl pkey").option("-in", path).hint(": "));
         }
         return parse(key.get()::privateKey);
     }
@@ -84,12 +86,13 @@ record PemFile(Path path, String text) {
         if (!parts.isEmpty()) {
             String type = parts.getFirst().type();
             return type.equals("PKCS7")
-                    ? ": it is PKCS#7; convert it with openssl pkcs7 -print_certs -in " + path
+                    ? ": it is PKCS#7; convert it with "
+                            + ShellCommand.of("openssl pkcs7 -print_certs").option("-in", path)
                     : ", but a part of the type '%s'".formatted(LogText.of(type));
         }
         if (PKCS_12.matcher(text).lookingAt()) {
-            return ": it is a PKCS#12 key store; convert it to PEM with openssl pkcs12 -nodes -in "
-                    + path;
+            return ": it is a PKCS#12 key store; convert it to PEM with "
+                    + ShellCommand.of("openssl pkcs12 -nodes").option("-in", path);
         }
         if (JKS.matcher(text).lookingAt()) {
             return ": it is a Java key store; convert it to PKCS#12 with keytool -importkeystore,"
@@ -97,8 +100,11 @@ record PemFile(Path path, String text) {
         }
         // Windows exports certificates in this format by default.
         return text.startsWith("0") && text.contains(FileContents.UNREADABLE)
-                ? ": it is binary (DER); convert it to PEM with openssl %s -inform DER -in %s"
-                        .formatted(tool, path)
+                ? ": it is binary (DER); convert it to PEM with "
+                        + ShellCommand.of("openssl")
+                                .argument(tool)
+                                .option("-inform", "DER")
+                                .option("-in", path)
                 : "";
     }
 

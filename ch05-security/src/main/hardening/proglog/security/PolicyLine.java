@@ -25,6 +25,10 @@ record PolicyLine(AccessModel model, List<String> values) {
     private static final int MAX_GROUP_NAME = 255;
     private static final Pattern IN_A_LOG = Pattern.compile("([-\\w.*]+)[/:].*");
 
+    private static final String UNCHECKED =
+            "the model has patterns of its own, so this line is not checked: try it with proglog"
+                + " acl check";
+
     /// What the line does.
     ///
     /// @param isValid false if the policy must be rejected for the line
@@ -38,24 +42,27 @@ record PolicyLine(AccessModel model, List<String> values) {
                             .map(Action::policyName)
                             .anyMatch(field("p_act")::equals)
                     ? new Verdict(true, Optional.empty())
-                    : warning(
+                    : invalid(
                             "can never match: write manage or consume as the action on "
                                     + object());
         }
         PolicyLine allowing = with("p_sub", UNKNOWN_SUBJECT).with("p_eft", "allow");
         CasbinEngine engine = engine(allowing);
-        // A line that Casbin's own patterns match must not keep a node from starting.
-        boolean isValid =
-                engine.permitsSomething(UNKNOWN_SUBJECT)
-                        || Stream.of(object(), field("p_act"))
-                                .anyMatch(value -> value.matches(".*\\*.+"));
-        if (!isValid || !matchesARequest(engine, UNKNOWN_SUBJECT)) {
-            return new Verdict(isValid, Optional.of("can never match: " + advice()));
+        if (!matchesARequest(engine, UNKNOWN_SUBJECT)) {
+            // The requests that were tried say little about a regular expression.
+            boolean mayMatch =
+                    model.hasOwnPatterns()
+                            && (engine.permitsSomething(UNKNOWN_SUBJECT)
+                                    || Stream.of(object(), field("p_act"))
+                                            .anyMatch(value -> value.matches(".*\\*.+")));
+            return mayMatch
+                    ? new Verdict(true, Optional.of(UNCHECKED))
+                    : invalid("can never match: " + advice());
         }
         if (field("p_eft").equals("deny")
                 && matchesARequest(
                         engine(with("p_sub", UNKNOWN_SUBJECT), allowing), UNKNOWN_SUBJECT)) {
-            return warning(
+            return invalid(
                     "denies nothing: write the model's effect as e = some(where (p.eft == allow))"
                             + " && !some(where (p.eft == deny))");
         }
@@ -63,21 +70,21 @@ record PolicyLine(AccessModel model, List<String> values) {
                 && actions(object()).stream()
                         .anyMatch(action ->
                                 engine.matches(UNKNOWN_SUBJECT, object() + "x", action))) {
-            return warning(
+            return invalid(
                     "also matches other objects, such as %sx: let the model compare them by keyMatch(r.obj, p.obj)"
                             .formatted(object()));
         }
         return new Verdict(true, Optional.empty());
     }
 
-    private static Verdict warning(String problem) {
-        return new Verdict(true, Optional.of(problem));
+    private static Verdict invalid(String problem) {
+        return new Verdict(false, Optional.of(problem));
     }
 
     /// Whether its subject looks like a pattern, and the model takes it for a name.
     boolean hasLiteralStarInSubject() {
-        String subject = field("p_sub");
-        if (!subject.contains("*") || subject.equals(PrincipalName.EVERYONE)) {
+        String subject = subject();
+        if (!PrincipalName.looksLikePattern(subject)) {
             return false;
         }
         CasbinEngine engine = engine(with("p_eft", "allow"));
@@ -157,6 +164,10 @@ record PolicyLine(AccessModel model, List<String> values) {
                         .collect(
                                 Collectors.joining(
                                         ", ", "write one of ", " as the action on " + object));
+    }
+
+    String subject() {
+        return field("p_sub");
     }
 
     private String object() {

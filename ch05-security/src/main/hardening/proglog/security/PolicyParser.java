@@ -11,8 +11,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Parses a policy file. It rejects a line that no request can match, and warns of one that matches
-/// only requests that no server gets, or does not do what it appears to.
+/// Parses a policy file. It rejects a line that no request can match, or that does not do what it
+/// appears to.
 ///
 /// jCasbin ignores such lines silently, so a typo would deny a right, or fail to deny one. Not
 /// thread-safe.
@@ -20,8 +20,8 @@ final class PolicyParser {
 
     private static final Logger logger = LoggerFactory.getLogger(PolicyParser.class);
     private static final String LITERAL_STAR =
-            "a * in a subject matches only a * in a certificate's name: write one line for each"
-                    + " client";
+            "a * in a subject is no pattern: write one line for each client, User:* for all of"
+                + " them, or CN=*.<domain> for a wildcard certificate";
 
     private final Path file;
     private final AccessModel model;
@@ -29,8 +29,11 @@ final class PolicyParser {
     private final Set<String> named = new HashSet<>(); // in policies, and as members of roles
     private final Map<String, Integer> roles = new LinkedHashMap<>(); // with their line numbers
     private final Map<PolicyLine, PolicyLine.Verdict> verdicts = new HashMap<>(); // no subjects
-    private final Map<Integer, String> otherTypes = new LinkedHashMap<>(); // subjects, by line
+    private final List<NoClient> noClients = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+
+    /// A subject that names no client, and so must be a role.
+    private record NoClient(int line, String subject, String problem) {}
 
     private PolicyParser(Path file, AccessModel model) {
         this.file = file;
@@ -78,9 +81,8 @@ final class PolicyParser {
         } else {
             named.add(values.getFirst());
             roles.putIfAbsent(values.get(1), number);
-            if (values.getFirst().contains("*")
-                    && !values.getFirst().equals(PrincipalName.EVERYONE)) {
-                warn(number, LITERAL_STAR);
+            if (PrincipalName.looksLikePattern(values.getFirst())) {
+                noClients.add(new NoClient(number, values.getFirst(), LITERAL_STAR));
             }
         }
         lines.add(PolicyCsv.line(type, values));
@@ -97,10 +99,14 @@ final class PolicyParser {
                 named.add(plain.get(subject));
             } else if (spelled.matches("(?i)(user|group):.*")
                     && !spelled.equals(PrincipalName.EVERYONE)) {
-                otherTypes.put(number, spelled);
+                String problem = "%s matches no client: write User:<name>".formatted(spelled);
+                noClients.add(new NoClient(number, spelled, problem));
             }
         } catch (IllegalArgumentException unusable) {
-            warn(number, "can never match: " + unusable.getMessage());
+            if (!model.hasOwnPatterns()) {
+                noClients.add(
+                        new NoClient(number, spelled, "can never match: " + unusable.getMessage()));
+            }
         }
     }
 
@@ -153,7 +159,7 @@ final class PolicyParser {
         }
         verdict.problem().ifPresent(problem -> warn(number, problem));
         if (line.hasLiteralStarInSubject()) {
-            warn(number, LITERAL_STAR);
+            noClients.add(new NoClient(number, line.subject(), LITERAL_STAR));
         }
     }
 
@@ -165,14 +171,11 @@ final class PolicyParser {
         if (lines.isEmpty()) {
             throw AccessListException.of(file, "no policies: no client could do anything");
         }
-        otherTypes.forEach((number, subject) -> {
-            if (!roles.containsKey(subject)) {
-                warn(
-                        number,
-                        "%s matches only a certificate with that very name: write User:<name>"
-                                .formatted(subject));
+        for (NoClient one : noClients) {
+            if (!roles.containsKey(one.subject())) {
+                throw AccessListException.at(file, one.line(), LogText.of(one.problem()));
             }
-        });
+        }
         for (Map.Entry<String, Integer> role : roles.entrySet()) {
             if (!named.contains(role.getKey())) {
                 throw AccessListException.at(

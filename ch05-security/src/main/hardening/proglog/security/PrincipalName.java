@@ -36,6 +36,12 @@ public final class PrincipalName {
         return subject.distinguishedName().orElse(subject.name());
     }
 
+    /// Whether `spelled` has a `*` that looks like a pattern, which no principal is. The exceptions
+    /// are [#EVERYONE], and the name of a wildcard certificate, as in `CN=*.example.com`.
+    public static boolean looksLikePattern(String spelled) {
+        return !spelled.equals(EVERYONE) && spelled.replace("CN=*.", "").contains("*");
+    }
+
     /// The client that `spelled` stands for. Fails as [#of] does.
     public static Subject subject(String spelled) {
         if (spelled.equals(EVERYONE) || spelled.equals(USER)) {

@@ -178,7 +178,10 @@ final class ClusterCertsTest {
             System.clearProperty(iterations);
         }
 
-        String password = out.lines().toList().getLast().replace("password: ", "");
+        Path secret = folder.resolve("billing.p12.password");
+        String password = Files.readString(secret).strip();
+        assertThat(out).doesNotContain(password);
+        assertThat(permissions(secret)).isEqualTo("rw-------");
         assertThat(password).hasSize(20);
         assertThat(permissions(folder.resolve("billing.p12"))).isEqualTo("rw-------");
         KeyStore store = KeyStore.getInstance("PKCS12");

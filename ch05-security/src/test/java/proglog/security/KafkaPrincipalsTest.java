@@ -48,7 +48,7 @@ final class KafkaPrincipalsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"*", "\"CN=bob,O=shop\"", "Group:bob"})
+    @ValueSource(strings = {"CN=*.bob", "\"CN=bob,O=shop\""})
     void noOtherSpellingIsWidened(String principal) throws IOException {
         try (var rules =
                 open(AccessListFiles.PLAIN, "p, %s, logs/a, consume".formatted(principal))) {

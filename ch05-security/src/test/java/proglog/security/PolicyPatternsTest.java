@@ -1,6 +1,7 @@
 package proglog.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.LoggedLines;
 
-/// A line grants what it appears to, or gets a warning.
+/// A line grants what it appears to, or the policy is rejected.
 final class PolicyPatternsTest {
 
     private static final String EXACT = "r.obj == p.obj";
@@ -115,36 +116,47 @@ final class PolicyPatternsTest {
                         + " manage",
                 "eve, groups/billing, produce    | can never match: write one of consume, manage",
                 "eve, *, manage                  | can never match: write logs/* or groups/*",
-                "team-*, logs/orders, consume    | a * in a subject matches only",
-                "*, *, consume                   | a * in a subject matches only"
+                "Group:ops, logs/orders, consume | Group:ops matches no client",
+                "team-*, logs/orders, consume       | a * in a subject is no pattern",
+                "*, *, consume                   | a * in a subject is no pattern"
             })
-    void aLineThatMatchesNothingGetsAWarningAndThePolicyHolds(String line, String advice)
-            throws IOException {
-        assertThat(warnings(MODEL, "# readers", SOUND, "p, " + line))
-                .singleElement()
-                .asString()
-                .startsWith("WARN ")
-                .contains("policy.csv:3: " + advice);
+    void rejectsAPolicyWithALineThatMatchesNothing(String line, String advice) {
+        assertRejected("policy.csv:3: " + advice, MODEL, "# readers", SOUND, "p, " + line);
     }
 
     @Test
-    void aLineThatTheModelMisreadsGetsAWarning() throws IOException {
+    void rejectsALineThatTheModelMisreads() {
         String ignoresDenials = MODEL.replace("p = sub, obj, act", "p = sub, obj, act, eft");
         String ignoresObjects = AccessListFiles.PLAIN.replace(EXACT + " && ", "");
 
-        assertThat(warnings(ignoresDenials, SOUND + ", allow", "p, root, logs/a, consume, deny"))
-                .singleElement()
-                .asString()
-                .contains(":2: denies nothing");
-        assertThat(warnings(ignoresObjects, "p, eve, logs/a, consume"))
-                .singleElement()
-                .asString()
-                .contains(":1: also matches other objects");
-        assertThat(warnings(AccessListFiles.ROLES, "p, all, *, consume", "g, *, all"))
-                .singleElement()
-                .asString()
-                .contains(":2: a * in a subject");
+        assertRejected(
+                ":2: denies nothing",
+                ignoresDenials,
+                SOUND + ", allow",
+                "p, root, logs/a, consume, deny");
+        assertRejected(":1: also matches other objects", ignoresObjects, "p, eve, logs/a, consume");
+        assertRejected(
+                ":2: a * in a subject", AccessListFiles.ROLES, "p, all, *, consume", "g, *, all");
+    }
+
+    @Test
+    void acceptsWhatOnlyLooksLikeSuchALine() throws IOException {
+        String regular = AccessListFiles.PLAIN.replace(EXACT, "regexMatch(r.obj, p.obj)");
+
         assertThat(warnings(AccessListFiles.PATTERNS, "p, worker-.*, *, prod*")).isEmpty();
+        assertThat(warnings(MODEL, "p, CN=*.example.com, logs/a, consume")).isEmpty();
+        assertThat(warnings(AccessListFiles.ROLES, "p, Group:ops, *, consume", "g, eve, Group:ops"))
+                .isEmpty();
+        try (var rules =
+                AccessListFiles.in(directory, regular, "p, eve, logs/a.*[0-9], consume").open()) {
+            assertThat(reads(rules, "eve", "logs/a-7")).isTrue();
+        }
+    }
+
+    private void assertRejected(String reason, String model, String... policy) {
+        assertThatThrownBy(() -> AccessListFiles.in(directory, model, policy).open())
+                .isInstanceOf(AccessListException.class)
+                .hasMessageContaining(reason);
     }
 
     private List<String> warnings(String model, String... policy) throws IOException {

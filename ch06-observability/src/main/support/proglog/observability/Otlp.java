@@ -1,5 +1,7 @@
 package proglog.observability;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.opentelemetry.exporter.otlp.http.metrics.OtlpHttpMetricExporter;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.sdk.common.export.RetryPolicy;
@@ -9,6 +11,8 @@ import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
 
 /// Sends spans and metrics to a collector by OTLP over HTTP.
 ///
@@ -33,6 +37,7 @@ final class Otlp {
                         ExportFailureLog.watch(
                                 OtlpHttpSpanExporter.builder()
                                         .setEndpoint(endpoint)
+                                        .setHeaders(() -> logIn(collector))
                                         .setTimeout(TIMEOUT)
                                         .setRetryPolicy(RETRY_ONCE)
                                         .build(),
@@ -48,6 +53,7 @@ final class Otlp {
                         ExportFailureLog.watch(
                                 OtlpHttpMetricExporter.builder()
                                         .setEndpoint(endpoint)
+                                        .setHeaders(() -> logIn(collector))
                                         .setTimeout(TIMEOUT)
                                         .setRetryPolicy(RETRY_ONCE)
                                         .build(),
@@ -56,8 +62,19 @@ final class Otlp {
                 .build();
     }
 
+    // Java's HTTP client drops the log-in of an address.
+    private static Map<String, String> logIn(URI collector) {
+        String user = collector.getUserInfo();
+        if (user == null) {
+            return Map.of();
+        }
+        byte[] pair = (user.contains(":") ? user : user + ":").getBytes(UTF_8);
+        return Map.of("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair));
+    }
+
+    // Without the log-in, because the server log names the endpoint.
     private static String endpoint(URI collector, String signal) {
-        String base = collector.toString();
+        String base = collector.toString().replaceFirst("//[^/]*@", "//");
         return (base.endsWith("/") ? base : base + "/") + "v1/" + signal;
     }
 }

@@ -13,7 +13,8 @@ import java.util.Optional;
 /// @param traceEveryProduce whether all requests that append are traced, whatever the ratio and the
 ///   client say
 /// @param otlp the collector for spans and metrics, by OTLP over HTTP, such as
-///   `http://localhost:4318`; empty for none
+///   `http://localhost:4318`; a `user:password@` in it is sent as HTTP's basic authentication;
+///   empty for none
 /// @param prometheus whether metrics can be scraped, see [Telemetry#prometheus]
 /// @param exportEvery the interval at which metrics are sent to `otlp`
 public record TelemetryConfig(
@@ -74,13 +75,19 @@ public record TelemetryConfig(
                 service, instance, sampledRatio, traceEveryProduce, otlp, prometheus, exportEvery);
     }
 
+    /// The text of a collector's address, valid or not, with `…` for its log-in and its query.
+    public static String withoutSecrets(String address) {
+        return address.replaceFirst("(?s)^(\\w+://)?.*@", "$1…@").replaceFirst("(?s)[?#].*", "?…");
+    }
+
     // Java's HTTP client can only call hosts whose names are valid in `java.net.URI`.
     private static void requireCollector(URI uri) {
-        require(isHttp(uri), "otlp", uri, "an http or https address with a host and no query");
+        String shown = withoutSecrets(uri.toString());
+        require(isHttp(uri), "otlp", shown, "an http or https address with a host and no query");
         require(
                 uri.getHost() != null,
                 "otlp",
-                uri,
+                shown,
                 "an address that Java's HTTP client accepts: a host name without underscores whose"
                         + " last part begins with a letter, such as otlp.4711-shop.svc, or an IP"
                         + " address");

@@ -24,6 +24,7 @@ final class OtlpReceiver implements AutoCloseable {
     private final HttpServer server;
     private final List<ExportTraceServiceRequest> traces = new CopyOnWriteArrayList<>();
     private final List<ExportMetricsServiceRequest> metrics = new CopyOnWriteArrayList<>();
+    private final List<String> logIns = new CopyOnWriteArrayList<>();
     private final CountDownLatch answering;
 
     private OtlpReceiver(HttpServer server, CountDownLatch answering) {
@@ -72,6 +73,7 @@ final class OtlpReceiver implements AutoCloseable {
     private void take(HttpExchange call, Intake intake) throws IOException {
         try (call) {
             byte[] body = call.getRequestBody().readAllBytes();
+            logIns.addAll(call.getRequestHeaders().getOrDefault("Authorization", List.of()));
             answering.await();
             intake.take(body); // before the answer, which the test waits for
             call.getResponseHeaders().set("Content-Type", "application/x-protobuf");
@@ -79,6 +81,10 @@ final class OtlpReceiver implements AutoCloseable {
         } catch (InterruptedException e) {
             throw new IOException(e);
         }
+    }
+
+    List<String> logIns() {
+        return logIns;
     }
 
     URI address() {

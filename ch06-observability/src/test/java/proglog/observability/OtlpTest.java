@@ -147,4 +147,22 @@ final class OtlpTest {
             remote.append(Bytes.utf8("a"));
         }
     }
+
+    @Test
+    void sendsThePasswordOfTheAddressToTheCollectorAndLogsItNowhere() {
+        URI address = URI.create(receiver.address().toString().replace("//", "//me:se%2Fcret@"));
+        try (receiver;
+                Telemetry telemetry = Telemetry.start(to(address))) {
+            appendOverTheNetwork(telemetry);
+        }
+        assertThat(receiver.logIns()).hasSize(2).containsOnly("Basic bWU6c2UvY3JldA==");
+
+        try (LoggedLines logged = LoggedLines.of(ExportFailureLog.class.getName())) {
+            try (Telemetry telemetry = Telemetry.start(to(address))) { // the receiver is closed
+                appendOverTheNetwork(telemetry);
+            }
+            Background.until(() -> !logged.lines().isEmpty());
+            assertThat(logged.lines()).noneMatch(line -> line.contains("cret"));
+        }
+    }
 }

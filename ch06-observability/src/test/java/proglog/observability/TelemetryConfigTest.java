@@ -27,7 +27,7 @@ final class TelemetryConfigTest {
         URI uri = URI.create(address);
         assertThatThrownBy(() -> CONFIG.withOtlp(uri))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("otlp is " + address);
+                .hasMessageStartingWith("otlp is " + address.replace("?b", "?…"));
     }
 
     @ParameterizedTest

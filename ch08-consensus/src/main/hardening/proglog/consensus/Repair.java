@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
+import proglog.ShellCommand;
 import proglog.consensus.rejoin.Rejoin;
 import proglog.discovery.AtomixMembership;
 import proglog.discovery.ClusterChoice;
@@ -83,11 +84,11 @@ final class Repair {
             logger.error(
                     "{} has set its files aside in {}, and rejoins with an empty disk. The files"
                             + " may be the last copy of acknowledged records that the cluster"
-                            + " has lost: read them with `proglog log dump --records {}`, append"
+                            + " has lost: read them with `{}`, append"
                             + " again what is missing, and then delete the directory",
                     name,
                     aside,
-                    aside.resolve("log"));
+                    ShellCommand.of("proglog log dump --records").argument(aside.resolve("log")));
         } else {
             logger.error(
                     "{} has set its corrupt files aside in {}, and rejoins with an empty disk;"

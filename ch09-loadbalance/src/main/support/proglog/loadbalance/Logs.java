@@ -19,6 +19,7 @@ import java.util.function.Function;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
+import proglog.ShellCommand;
 import proglog.grpc.LogReplacedException;
 import proglog.grpc.NotPermittedException;
 import proglog.logs.v1.ConfigureLogRequest;
@@ -231,8 +232,12 @@ public final class Logs {
     public void delete(String name) {
         if (name.equals(GROUPS)) { // a server of an earlier version would delete it
             throw new IllegalArgumentException(
-                    "'%1$s' is internal: it holds the committed offsets of all consumer groups. Delete single groups with proglog groups; if the partition is lost: proglog topic delete %1$s --discard-group-offsets"
-                            .formatted(name));
+                    "'%1$s' is internal: it holds the committed offsets of all consumer groups. Delete single groups with proglog groups; if the partition is lost: %2$s"
+                            .formatted(
+                                    name,
+                                    ShellCommand.of("proglog topic delete")
+                                            .argument(name)
+                                            .option("--discard-group-offsets")));
         }
         delete(name, DeleteLogRequest.getDefaultInstance());
     }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,9 +20,6 @@ public final class Configuration {
     /// ignores it.
     public static final String CLUSTER_DIR = "PROGLOG_CLUSTER_DIR";
 
-    private static final String PREFIX = "PROGLOG_";
-    private static final int MAX_TYPO_LETTERS = 2; // letters
-
     private final Map<Setting, Given> given;
 
     private Configuration(Map<Setting, Given> given) {
@@ -34,14 +30,14 @@ public final class Configuration {
     /// settings and invalid values.
     public static Configuration read(Map<Setting, String> flags, Map<String, String> environment)
             throws IOException {
-        rejectTypos(environment);
+        UnknownVariables.reject(environment.keySet());
         return merge(flags, environment, file(set(flags, environment)));
     }
 
     /// Merges flags, environment and defaults, without a file.
     public static Configuration withoutFile(
             Map<Setting, String> flags, Map<String, String> environment) {
-        rejectTypos(environment);
+        UnknownVariables.reject(environment.keySet());
         return merge(flags, environment, Map.of());
     }
 
@@ -79,21 +75,6 @@ public final class Configuration {
             }
         }
         return set;
-    }
-
-    // Other programs' variables may start with PROGLOG_, too. A near match of our names is a typo.
-    private static void rejectTypos(Map<String, String> environment) {
-        List<String> known = Arrays.stream(Setting.values()).map(Setting::variable).toList();
-        for (String variable : environment.keySet()) {
-            if (variable.startsWith(PREFIX)
-                    && !known.contains(variable)
-                    && !variable.equals(CLUSTER_DIR)) {
-                Spelling.within(MAX_TYPO_LETTERS, variable, known)
-                        .ifPresent(ours -> {
-                            throw ConfigurationException.unknown(variable, "environment", ours);
-                        });
-            }
-        }
     }
 
     private static Map<Setting, Given> file(Map<Setting, Given> set) throws IOException {

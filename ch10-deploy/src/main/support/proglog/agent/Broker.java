@@ -89,6 +89,11 @@ final class Broker {
                 parts.add(logs, NamedLogs::close)
                         .start(log, network, raft, replicas, rules, telemetry, BackupService::open);
         logs.topics().use(config.kafkaSettings());
+        logs.access()
+                .useLogIn(
+                        config.kafka()
+                                .filter(kafka -> SideSettings.takePasswords(kafka.listeners()))
+                                .isPresent());
         logs.topics().transactions().limitTimeout(config.transactionMaxTimeout());
         logs.topics().expiry().retainOffsets(config.offsetsRetention());
         Map<String, String> common = CommonSettings.of(config);

@@ -13,7 +13,11 @@ public final class ConfigurationException extends IllegalArgumentException {
     static ConfigurationException of(Setting setting, Given given, String expected) {
         return new ConfigurationException(
                 "%s is '%s' (%s), must be %s"
-                        .formatted(setting.key(), given.text(), given.origin(), expected));
+                        .formatted(
+                                setting.key(),
+                                setting.type().withoutSecrets(given.text()),
+                                given.origin(),
+                                expected));
     }
 
     /// No setting has the key `name`.

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.Deadline;
-import proglog.ShellWord;
 import proglog.agent.v1.BackupRequest;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.jraft.NodeFiles;
@@ -96,12 +95,13 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         if (logs.access().hasHashes() && !permissions.has(Need.READ_HASHES)) {
             throw Status.PERMISSION_DENIED
                     .withDescription(
-                            ("%1$s is not permitted to read the hashes of passwords, which a backup"
-                                 + " holds; to allow it: proglog acl add %2$s %3$s consume")
+                            "%s is not permitted to read the hashes of passwords, which a backup holds%s"
                                     .formatted(
                                             subject,
-                                            ShellWord.of(subject.toString()),
-                                            Authorizer.ACCESS))
+                                            Need.READ_HASHES
+                                                    .grantingCommand(subject, "")
+                                                    .map(command -> command.hint("; to allow it: "))
+                                                    .orElse("")))
                     .asRuntimeException();
         }
     }

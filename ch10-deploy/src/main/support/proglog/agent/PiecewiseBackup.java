@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.ShellCommand;
 import proglog.agent.NamedBackups.LogFile;
 import proglog.agent.v1.BackupResponse;
 import proglog.grpc.Reasons;
@@ -91,12 +92,14 @@ record PiecewiseBackup(NamedLogs logs, BackupSender sender) {
         return (status.getCode() == Status.Code.DATA_LOSS ? status : Status.ABORTED)
                 .withDescription(
                         isAsListed
-                                ? ("log '%s': %s; its replicas are on %s: check them with `proglog"
-                                                + " log describe %1$s`, and try again")
+                                ? ("log '%s': %s; its replicas are on %s: check them with `%s`,"
+                                                + " and try again")
                                         .formatted(
                                                 log.getName(),
                                                 reason,
-                                                String.join(", ", nodes(log)))
+                                                String.join(", ", nodes(log)),
+                                                ShellCommand.of("proglog log describe")
+                                                        .argument(log.getName()))
                                 : "log '%s' was deleted, moved or changed while it was sent; try again"
                                         .formatted(log.getName()))
                 .asRuntimeException();

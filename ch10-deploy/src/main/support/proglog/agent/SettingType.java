@@ -11,6 +11,7 @@ import proglog.consensus.EngineKind;
 import proglog.consensus.node.TimeoutConverter;
 import proglog.grpc.TimeSpan;
 import proglog.kafka.KafkaTls;
+import proglog.observability.TelemetryConfig;
 
 /// The types of settings. Each is parsed by the method of its name, which throws
 /// `IllegalArgumentException` for invalid text.
@@ -44,7 +45,7 @@ public enum SettingType {
     /// A host and port; may be empty.
     PLACE("<host:port>", "host:port"),
     /// An http or https URL; may be empty.
-    URL("<url>", "an http or https address"),
+    URL("<url>", "an http or https address, with its whole password if it has one"),
     /// The name of a zone; may be empty.
     ZONE("<name>", "up to 63 letters, digits, dots, hyphens and underscores"),
     /// A number of replicas, or `auto` for as many as this process can hold.
@@ -74,10 +75,8 @@ public enum SettingType {
     }
 
     /// `text` without the password or key that it may contain.
-    String withoutSecrets(String text) {
-        return this == URL
-                ? text.replaceFirst("//[^/?#]*@", "//…@").replaceFirst("[?#].*", "?…")
-                : text;
+    public String withoutSecrets(String text) {
+        return this == URL ? TelemetryConfig.withoutSecrets(text) : text;
     }
 
     /// Whether `text` is valid.
@@ -192,6 +191,7 @@ public enum SettingType {
             URI address = URI.create(text);
             require(
                     address.getRawAuthority() != null
+                            && !text.contains("…") // as `config` prints it
                             && String.valueOf(address.getScheme()).matches("https?"));
         }
         return text;

@@ -8,8 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import proglog.kafka.KafkaConfig;
 import proglog.kafka.KafkaListener;
 import proglog.kafka.KafkaTls;
@@ -20,8 +18,6 @@ import proglog.observability.TelemetryConfig;
 
 /// Reads the settings of what a node can do without: telemetry, Kafka's port and Kubernetes.
 final class SideSettings {
-
-    private static final Logger logger = LoggerFactory.getLogger(SideSettings.class);
 
     private SideSettings() {}
 
@@ -39,15 +35,15 @@ final class SideSettings {
     static Optional<KafkaConfig> kafka(Configuration settings, Addresses addresses) {
         List<KafkaListener> listeners = new ListenerSettings(settings, addresses).read();
         KafkaTls tls = kafkaTls(settings);
+        Path users = usersFile(settings, listeners);
         if (listeners.isEmpty()) {
             return Optional.empty();
         }
-        boolean hasNoAcl = listeners.size() == 1 && settings.isOn(Setting.KAFKA_PLAINTEXT);
         return Optional.of(
                 new KafkaConfig(
                         listeners,
                         SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE)),
-                        Optional.of(usersFile(settings, hasNoAcl)),
+                        Optional.of(users),
                         tls));
     }
 
@@ -68,19 +64,22 @@ final class SideSettings {
         String text = String.join(",", SettingType.list(settings.text(Setting.KAFKA_SETTINGS)));
         for (String pair : text.isEmpty() ? new String[0] : text.split(",(?=[^,]*=)", -1)) {
             String[] sides = pair.split("=", 2);
-            settings.require(
-                    sides.length == 2 && given.put(sides[0].strip(), sides[1]) == null,
-                    Setting.KAFKA_SETTINGS,
-                    "a list of name=value, with each name once");
+            if (sides.length != 2 || given.put(sides[0].strip(), sides[1]) != null) {
+                throw invalidList(settings, "a list of name=value, with each name once");
+            }
         }
         try {
             return BrokerSettings.of(given);
         } catch (IllegalArgumentException invalid) {
-            throw ConfigurationException.of(
-                    Setting.KAFKA_SETTINGS,
-                    settings.given(Setting.KAFKA_SETTINGS),
-                    "valid: " + invalid.getMessage());
+            throw invalidList(settings, "valid: " + invalid.getMessage());
         }
+    }
+
+    // The list is not repeated: one that was copied from a Kafka broker may have passwords.
+    private static ConfigurationException invalidList(Configuration settings, String expected) {
+        return new ConfigurationException(
+                "kafka-settings (%s) must be %s"
+                        .formatted(settings.given(Setting.KAFKA_SETTINGS).origin(), expected));
     }
 
     static Duration transactionMaxTimeout(Configuration settings) {
@@ -111,18 +110,24 @@ final class SideSettings {
                 : Optional.of(settings.path(Setting.SERVICE_ACCOUNT_DIR));
     }
 
-    private static Path usersFile(Configuration settings, boolean hasNoAcl) {
+    static boolean takePasswords(List<KafkaListener> listeners) {
+        return listeners.stream().anyMatch(one -> one.protocol().takesPasswords());
+    }
+
+    private static Path usersFile(Configuration settings, List<KafkaListener> listeners) {
         if (settings.text(Setting.USERS_FILE).isBlank()) {
             return settings.path(Setting.ACL_POLICY_FILE).resolveSibling(UsersFile.NAME);
         }
+        settings.require(
+                takePasswords(listeners),
+                Setting.USERS_FILE,
+                "empty, unless a listener takes passwords: kafka-port without kafka-plaintext, or"
+                        + " one of kafka-listeners with SASL");
         Path file = settings.path(Setting.USERS_FILE);
-        if (hasNoAcl) {
-            logger.warn("users-file has no effect with kafka-plaintext: that port has no log-in");
-        } else if (Files.notExists(file)) {
-            logger.warn(
-                    "the users-file {} does not exist; until it does, only stored users can log in",
-                    file);
-        }
+        settings.require(
+                !Files.notExists(file),
+                Setting.USERS_FILE,
+                "a file that exists; proglog user add --file creates one");
         return file;
     }
 }

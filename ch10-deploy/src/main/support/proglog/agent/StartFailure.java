@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import proglog.FailureText;
 import proglog.HostPort;
+import proglog.VisibleText;
 
 /// Turns an exception into a one-line message.
 public final class StartFailure {
@@ -13,7 +14,7 @@ public final class StartFailure {
 
     /// The message, to be printed after `proglog: `.
     public static String reason(Throwable failure) {
-        return FailureText.of(failure).strip().lines().findFirst().orElse("");
+        return VisibleText.line(FailureText.of(failure).strip());
     }
 
     // A node opens the port for clients last. Without this check it would join the cluster, perhaps

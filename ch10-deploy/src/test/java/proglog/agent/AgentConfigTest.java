@@ -11,7 +11,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import proglog.LoggedLines;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.EngineKind;
 import proglog.kafka.KafkaConfig;
@@ -94,17 +93,25 @@ final class AgentConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, mistyped.scram does not exist", "true, that port has no log-in"})
-    void warnsOfAUsersFileThatHasNoEffect(String plaintext, String warning) throws IOException {
-        try (LoggedLines logged = LoggedLines.allOf(SideSettings.class)) {
-            config(
-                    Map.of(
-                            Setting.KAFKA_PORT, "9092",
-                            Setting.KAFKA_PLAINTEXT, plaintext,
-                            Setting.USERS_FILE, "mistyped.scram"));
+    @CsvSource({
+        "9092, false, mistyped.scram, a file that exists",
+        "9092, true, pom.xml, unless a listener takes passwords",
+        "0, false, pom.xml, unless a listener takes passwords"
+    })
+    void rejectsAUsersFileThatWouldHaveNoEffect(
+            String port, String plaintext, String file, String reason) {
+        Map<Setting, String> flags =
+                Map.of(
+                        Setting.KAFKA_PORT,
+                        port,
+                        Setting.KAFKA_PLAINTEXT,
+                        plaintext,
+                        Setting.USERS_FILE,
+                        file);
 
-            assertThat(logged.lines()).anyMatch(line -> line.contains(warning));
-        }
+        assertThatThrownBy(() -> config(flags))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("users-file", reason);
     }
 
     @Test

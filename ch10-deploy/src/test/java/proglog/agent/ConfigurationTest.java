@@ -159,7 +159,7 @@ final class ConfigurationTest {
                     segment-bytes: 99999999TiB, "segment-bytes is '99999999TiB' (FILE line 1), must be a number of bytes, such as 1048576, 64KiB, 16MiB or 2GiB"
                     retain-age: 999999999999999999d, "retain-age is '999999999999999999d' (FILE line 1), must be a duration, such as 250ms, 10s, 5m, 12h or 7d"
                     trace-ratio: 1.5,    "trace-ratio is '1.5' (FILE line 1), must be a number from 0 to 1"
-                    otlp-endpoint: here, "otlp-endpoint is 'here' (FILE line 1), must be an http or https address"
+                    otlp-endpoint: here, "otlp-endpoint is 'here' (FILE line 1), must be an http or https address, with its whole password if it has one"
                     data-dir: '',        "data-dir is '' (FILE line 1), must be a path"
                     config-file: x,      config-file (FILE line 1) cannot be set in a file
                     just words,          FILE does not consist of lines like 'rpc-port: 8400'
@@ -218,10 +218,21 @@ final class ConfigurationTest {
     void ignoresVariablesOfOtherPrograms() throws IOException {
         environment.put("PROGLOG_SERVICE_HOST", "10.0.0.1"); // Kubernetes, for a service's name
         environment.put("PROGLOG_PORT", "tcp://10.0.0.1:8400");
+        environment.put("PROGLOG_DATA_SERVICE_HOST", "10.0.0.2");
+        environment.put("PROGLOG_TLS_PORT_8400_TCP_ADDR", "10.0.0.3");
+        environment.put("PROGLOG_VERSION", "1");
         environment.put("PROGLOG_LOG_LEVEL", "DEBUG");
         environment.put("PROGLOG_CLUSTER_DIR", "clusters/one"); // ./proglog up
 
         assertThat(read().text(Setting.RPC_PORT)).isEqualTo("8400");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ACL_FILE", "RETENTION", "DATA_DIRECTORY", "TLS_CERT_FILE", "USERS"})
+    void rejectsAnUnknownVariableAboutDataOrAccess(String name) {
+        environment.put("PROGLOG_" + name, "x");
+
+        assertThatThrownBy(this::read).hasMessageStartingWith("unknown setting 'PROGLOG_" + name);
     }
 
     @Test

@@ -68,7 +68,7 @@ final class EveryDoorTest {
         Files.writeString(
                 policy,
                 Files.readString(Path.of("../broker/topics/acl/policy.csv"))
-                        + "p, root, groups/*, produce\n");
+                        + "p, root, */*, produce\n");
         agents.settings("a").put(Setting.ACL_POLICY_FILE, policy.toString());
         agents.settings("a").put(Setting.MAX_LOG_COPIES, "256");
         agents.start("a");

@@ -60,10 +60,13 @@ final class KafkaPasswordsTest {
     @BeforeAll
     void start(@TempDir Path scratch) throws Exception {
         folder = scratch;
-        file = folder.resolve("passwords");
+        file = folder.resolve(UsersFile.NAME); // beside the policy, where it may appear later
+        Path policy =
+                Files.copy(
+                        Path.of("../broker/topics/acl/policy.csv"), folder.resolve("policy.csv"));
         agents = TestAgents.in(folder);
         kafka = new TestKafka(agents, List.of("a"));
-        agents.settings("a").put(Setting.USERS_FILE, file.toString());
+        agents.settings("a").put(Setting.ACL_POLICY_FILE, policy.toString());
         agents.start("a");
         Background.until(() -> agents.isReady("a"));
 

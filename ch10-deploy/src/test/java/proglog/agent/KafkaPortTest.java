@@ -893,7 +893,7 @@ final class KafkaPortTest {
             assertFails(
                     shop.deleteTopics(List.of("orders")).all(),
                     TopicAuthorizationException.class,
-                    "acl add shop 'logs/orders' delete");
+                    "acl add shop logs/orders delete");
 
             assertThat(nobody.listTopics().names().get()).isEmpty();
             assertThat(nobody.listGroups().all().get()).isEmpty();

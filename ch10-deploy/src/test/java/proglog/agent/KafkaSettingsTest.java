@@ -246,4 +246,27 @@ final class KafkaSettingsTest {
         assertThatThrownBy(() -> admin.deleteTopics(byId).all().get())
                 .hasCauseInstanceOf(UnknownTopicIdException.class);
     }
+
+    @Test
+    void onlyKafkasPortAcceptsALimitThatTheTopicWouldNotApply() throws Exception {
+        Retention limit = Retention.newBuilder().setBytes(1 << 20).build();
+        Map<String, String> compact = Map.of("cleanup.policy", "compact");
+        create("prices", 1, Map.of("cleanup.policy", "compact", "retention.ms", "5"));
+
+        assertThatThrownBy(() -> root.logs().create("limited", limit, 1, compact))
+                .hasMessageContaining("needs delete in cleanup.policy");
+        assertThatThrownBy(() -> root.logs().configure("prices", limit, Map.of(), Set.of()))
+                .hasMessageContaining("cleanup.policy=compact,delete");
+        assertThatThrownBy(() -> root.logs().create("prices:1", limit))
+                .hasMessageContaining("inherits the settings of its topic");
+        assertThatThrownBy(() ->
+                        root.logs().create("limited", USUAL, 1, Map.of("local.retention.ms", "5")))
+                .hasMessageContaining("needs tiered storage");
+        assertThat(admin.listTopics().names().get()).doesNotContain("limited");
+
+        root.logs().configure("prices", USUAL, Map.of("segment.ms", "7"), Set.of());
+        Map<String, String> both = Map.of("cleanup.policy", "compact,delete");
+        assertThat(root.logs().configure("prices", limit, both, Set.of()).getSettingsMap())
+                .containsEntry("retention.bytes", "1048576");
+    }
 }

@@ -25,7 +25,7 @@ final class StartFailureTest {
                 Arguments.of(new FileSystemException("/x"), "/x: FileSystemException"),
                 Arguments.of(taken, "cannot listen on 127.0.0.1:8400: in use"),
                 Arguments.of(new IOException("broken", new IOException("why")), "broken"),
-                Arguments.of(new IOException("first\nsecond"), "first"),
+                Arguments.of(new IOException("first\nsecond"), "first\\u{a}second"),
                 Arguments.of(new IOException(""), "unexpected IOException"));
     }
 

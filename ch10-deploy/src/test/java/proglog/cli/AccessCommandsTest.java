@@ -37,15 +37,19 @@ final class AccessCommandsTest {
             Background.until(() -> succeed(cli, "user list").contains("older"));
 
             assertThat(succeed(cli, "user add app"))
-                    .contains("to the local cluster", "acl add app");
+                    .contains("to the local cluster", "acl add app", "bootstrap.servers=127.0.0.1:")
+                    .doesNotContain("same name", "chown", "every node");
+            assertThat(succeed(cli, "user add root")).contains("root.pem has the same name");
+            succeed(cli, "user delete root");
             assertThat(succeed(cli, "user passwd older")).contains("users.scram");
             assertThat(succeed(cli, "user passwd older --keep-old")).contains("user retire older");
             assertThat(succeed(cli, "user delete older"))
                     .contains("users.scram", "the local cluster");
-            assertThat(succeed(cli, "acl add User:app logs/a:1 produce consume"))
-                    .contains("can never match");
-            succeed(cli, "acl remove app logs/a:1 consume");
-            assertThat(run(cli, "acl remove app logs/a:1 consume").exitCode()).isEqualTo(2);
+            assertThat(run(cli, "acl add User:app logs/a:1 consume --deny").exitCode())
+                    .isEqualTo(2);
+            succeed(cli, "acl add User:app logs/a produce consume");
+            succeed(cli, "acl remove app logs/a consume");
+            assertThat(run(cli, "acl remove app logs/a consume").exitCode()).isEqualTo(2);
             assertThat(run(cli, "acl remove root logs/* consume").printed())
                     .contains("policy file");
 
@@ -62,11 +66,9 @@ final class AccessCommandsTest {
             succeed(cli, "down --delete");
             assertThat(succeed(cli, "up 1 --restore " + backup))
                     .contains(
-                            "user app",
-                            "rule app logs/a:1 produce",
-                            "repeat each later revocation");
+                            "user app", "rule app logs/a produce", "repeat each later revocation");
             assertThat(succeed(cli, "user list").lines()).containsExactly("app");
-            assertThat(succeed(cli, "acl list")).containsPattern("app +logs/a:1 +produce +stored");
+            assertThat(succeed(cli, "acl list")).containsPattern("app +logs/a +produce +stored");
         }
     }
 
@@ -75,6 +77,9 @@ final class AccessCommandsTest {
         try (TestCli cli = TestCli.withQuickNodes(folder)) {
             succeed(cli, "up 3");
             Path list = Files.writeString(folder.resolve("acls.txt"), KafkaAclListTest.LIST);
+            assertThat(run(cli, "acl import " + list).printed())
+                    .contains("nothing was added: no request needs write on the group");
+            Files.writeString(list, KafkaAclListTest.LIST.replace("WRITE", "READ"));
             assertThat(succeed(cli, "acl import " + list)).contains("2 that allow, 1 that deny");
             assertThat(run(cli, "acl add app * all").exitCode()).isEqualTo(2);
             succeed(cli, "acl add app logs/*,groups/* all");

@@ -59,6 +59,15 @@ final class CommandContextTest {
     }
 
     @Test
+    void aUsersPathKeepsItsName() {
+        StringWriter said = new StringWriter();
+        RenamingWriter.to(new PrintWriter(said), "proglog")
+                .write("./proglog up --certs ../proglog-certs");
+
+        assertThat(said).hasToString("proglog up --certs ../proglog-certs");
+    }
+
+    @Test
     void theSuppliedAclIsThatOfTheProject() {
         assertThat(SuppliedAccessList.of(with(Map.of())).folder())
                 .isEqualTo(Path.of("broker/topics/acl").toAbsolutePath());

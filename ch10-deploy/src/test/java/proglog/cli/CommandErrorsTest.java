@@ -95,7 +95,7 @@ final class CommandErrorsTest {
                 .isEqualTo(5);
 
         assertThat(said.toString())
-                .contains("the next 90 offsets", "./proglog positions 'billing' --reset first");
+                .contains("the next 90 offsets", "./proglog positions billing --reset first");
     }
 
     @Test

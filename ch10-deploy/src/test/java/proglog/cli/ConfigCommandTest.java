@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.agent.Setting;
 
@@ -139,5 +140,29 @@ final class ConfigCommandTest {
                 .setOut(new PrintWriter(printed, true))
                 .setErr(new PrintWriter(complained, true))
                 .execute(arguments);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, --otlp-endpoint=https://me:hunter2@traces.example",
+        "2, --otlp-endpoint=https://me:hun/ter2@traces.example",
+        "2, --otlp-endpoint=https://traces.example/?key=hunter2",
+        "2, --otlp-endpoint=me:hunter2@traces.example",
+        "2, '--kafka-settings=num.partitions=3,ssl.key.password=hunter2'",
+        "2, --password=hunter2"
+    })
+    void printsNoPassword(int exitCode, String option) {
+        assertThat(run("config", option)).isEqualTo(exitCode);
+
+        assertThat(printed + " " + complained).isNotBlank().doesNotContain("hun", "ter2");
+    }
+
+    @Test
+    void aFileThatLacksAPasswordDoesNotPassForTheSettings(@TempDir Path folder) throws IOException {
+        run("config", "--otlp-endpoint", "https://me:hunter2@traces.example");
+        Path file = Files.writeString(folder.resolve("node.yaml"), printed.toString());
+
+        assertThat(run("config", "--config-file", file.toString())).isEqualTo(2);
+        assertThat(complained.toString()).contains("with its whole password");
     }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 import proglog.Deadline;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.ListLogsResponse;
@@ -57,28 +58,22 @@ final class TopicOptionsTest {
                 .containsExactly(lines.split(";"));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    topic create new -c cleanup.policy=compact --retain-bytes 1GiB        | true
-                    log create new -c cleanup.policy=compact -c retention.ms=5            | true
-                    topic configure prices --retain-bytes 1GiB                            | true
-                    topic configure prices --set retention.bytes=5                        | true
-                    log configure prices --retain-age 1d                                  | true
-                    topic configure other --set cleanup.policy= --retain-age 1d           | true
-                    topic configure prices --retain-bytes 0 --set retention.ms=-1         | false
-                    topic configure prices --retain-age 1d -c cleanup.policy=compact,delete | false
-                    topic create new -c cleanup.policy=compact                            | false
-                    topic create new --retain-bytes 1GiB                                  | false
-                    """)
-    void warnsOfALimitThatThePolicyIgnores(String command, boolean warns) {
-        node.add("prices").change("prices", log -> log.putSettings("cleanup.policy", "compact"));
+    @Test
+    void passesOnAQuoteWithoutAWarningOfPicocli() {
+        node.rows(0, "topic create new -c a=b\"c");
 
-        assertThat(node.rows(0, command))
-                .filteredOn(row -> row.contains("ignores its limits of size and age"))
-                .hasSize(warns ? 1 : 0);
+        assertThat(node.changes).containsExactly("create new 1 {a=b\"c}");
+        assertThat(CommandLine.tracer().isWarn()).isFalse(); // it writes to the JVM's own stream
+    }
+
+    @Test
+    void theHintForANameThatLooksLikeAnOptionWorks() {
+        String hint = "topic create -- -v";
+        assertThat(node.rows(2, "topic describe -- -v").getFirst()).endsWith(hint);
+
+        node.rows(0, hint);
+
+        assertThat(node.changes).containsExactly("create -v 1 {}");
     }
 
     @ParameterizedTest

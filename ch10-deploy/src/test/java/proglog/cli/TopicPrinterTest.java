@@ -102,8 +102,8 @@ final class TopicPrinterTest {
         assertThat(node.rows(5, "consume --topic t --name billing"))
                 .containsExactly(
                         "proglog: consumer 'billing' is at position 2, and that is past the end of"
-                                + " the log, [0, 1); to continue, run: ./proglog positions --log"
-                                + " t:1 'billing' --reset next");
+                                + " the log, [0, 1); to continue, run: ./proglog positions billing"
+                                + " --log t:1 --reset next");
     }
 
     @Test

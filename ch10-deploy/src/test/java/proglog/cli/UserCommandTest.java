@@ -77,13 +77,16 @@ final class UserCommandTest {
     }
 
     @Test
-    void actsOnTheFileOfAStoppedLocalCluster() throws IOException {
+    void changesNoUserOfAStoppedLocalCluster() throws IOException {
         cli.directory().write(new ClusterPlan(1, 9400));
         assertThat(succeed("list")).contains("the local cluster is stopped");
 
-        assertThat(succeed("add ann"))
-                .contains("bootstrap.servers=127.0.0.1:9405", "policy.csv", "ca.pem");
-        assertThat(cli.directory().accessPolicy().resolveSibling("users.scram")).isNotEmptyFile();
+        for (String words : List.of("add ann", "passwd ann", "delete ann")) {
+            Result result = run(words);
+            assertThat(result.exitCode()).isOne();
+            assertThat(result.printed()).contains("start it with");
+        }
+        assertThat(cli.directory().users()).doesNotExist();
 
         var plaintext = Map.of(Setting.KAFKA_PLAINTEXT, "true");
         cli.directory().write(new ClusterPlan(1, 9400, EngineKind.JRAFT, plaintext));
@@ -177,10 +180,13 @@ final class UserCommandTest {
                 .contains("in the ACL of every node", "<host>:<kafka-port>", "location=ca.pem")
                 .endsWith("reloads it within a second\n");
         assertThat(succeed("add root FILE")).doesNotContain("chown");
+    }
 
-        cli.directory().write(new ClusterPlan(1, 9400));
-        Files.createFile(Files.createDirectory(cli.directory().certificates()).resolve("root.pem"));
-        assertThat(succeed("add ann")).doesNotContain("same name", "chown", "every node");
-        assertThat(succeed("add root")).contains("root.pem has the same name");
+    @Test
+    void anErrorKeepsItsReasonAfterANameWithALineFeed() {
+        assertThat(run("add bob\nalice FILE").printed().lines())
+                .singleElement()
+                .asString()
+                .contains("'bob\\u{a}alice' cannot be a user's name", "letters");
     }
 }

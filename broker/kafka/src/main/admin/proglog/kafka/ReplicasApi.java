@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.On
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
+import proglog.ShellCommand;
 import proglog.loadbalance.FanOut;
 import proglog.named.Need;
 import proglog.named.Topics;
@@ -104,8 +105,11 @@ record ReplicasApi(Topics topics) {
         }
         if (!topics.inSync(partition).contains(preferred(partition))) {
             throw Errors.PREFERRED_LEADER_NOT_AVAILABLE.exception(
-                    "the replica on %s is not in sync; see proglog log describe %s"
-                            .formatted(preferred(partition), partition.getName()));
+                    "the replica on %s is not in sync; see %s"
+                            .formatted(
+                                    preferred(partition),
+                                    ShellCommand.of("proglog log describe")
+                                            .argument(partition.getName())));
         }
         return partition;
     }

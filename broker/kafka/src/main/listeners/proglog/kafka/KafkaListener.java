@@ -36,6 +36,11 @@ public record KafkaListener(
             return this == SSL || this == SASL_SSL || this == SSL_OR_SASL_SSL;
         }
 
+        /// Whether a client can log in with a password.
+        public boolean takesPasswords() {
+            return needsLogin() || this == SSL_OR_SASL_SSL;
+        }
+
         /// Whether every client must log in with a password.
         public boolean needsLogin() {
             return this == SASL_PLAINTEXT || this == SASL_SSL;

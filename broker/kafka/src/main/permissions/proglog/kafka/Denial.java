@@ -5,7 +5,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
-import proglog.ShellWord;
 import proglog.named.Need;
 import proglog.named.v1.RuleEntry.Resource;
 import proglog.security.LogText;
@@ -29,15 +28,11 @@ record Denial(Need need, String name) {
                 lacksAny ? "any" : need.action(),
                 object,
                 HostPort.of(caller.address()));
-        return error().exception(
-                        "permission denied, and proglog acl check says why; to grant %s: proglog acl add %s '%s' %s"
-                                .formatted(
-                                        lacksAny
-                                                ? "produce (consume or manage will also do)"
-                                                : "it",
-                                        ShellWord.of(caller.subject().toString()),
-                                        object,
-                                        lacksAny ? "produce" : need.word()));
+        String hint =
+                need.grantingCommand(caller.subject(), name)
+                        .map(command -> command.hint("; to grant it: "))
+                        .orElse("; a rule on %s is missing".formatted(object));
+        return error().exception("permission denied, and proglog acl check says why" + hint);
     }
 
     // A fetch that claims to come from a follower fails as Kafka's does, for each topic.

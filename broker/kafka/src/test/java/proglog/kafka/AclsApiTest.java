@@ -97,12 +97,10 @@ final class AclsApiTest {
     }
 
     @Test
-    void saysThatAnyPermissionWouldShowATopic() {
+    void saysWhichPermissionWouldShowATopic() {
         assertThatThrownBy(() -> caller().requireToSee("unseen"))
                 .isInstanceOf(TopicAuthorizationException.class)
-                .hasMessageEndingWith(
-                        "to grant produce (consume or manage will also do): proglog acl add eve"
-                                + " 'logs/unseen' produce");
+                .hasMessageEndingWith("to grant it: proglog acl add eve logs/unseen describe");
     }
 
     @Test

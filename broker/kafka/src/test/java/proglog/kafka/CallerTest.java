@@ -66,7 +66,7 @@ final class CallerTest {
                 check.accept(caller);
                 admitted.add(name);
             } catch (AuthorizationException denial) {
-                assertThat(denial).hasMessageContaining("proglog acl add ann");
+                assertThat(denial).hasMessageFindingMatch("proglog acl add ann|on logs/<topic>");
             }
         });
         return admitted;
@@ -113,10 +113,10 @@ final class CallerTest {
 
         assertThatThrownBy(() -> caller.require(Need.SEE_TOPIC_SETTINGS, "a"))
                 .isInstanceOf(TopicAuthorizationException.class)
-                .hasMessageEndingWith("'logs/a' describe-configs");
+                .hasMessageEndingWith(" logs/a describe-configs");
         assertThatThrownBy(() -> caller.require(Need.CONFIGURE_GROUP, "a"))
                 .isInstanceOf(GroupAuthorizationException.class)
-                .hasMessageEndingWith("'groups/a' alter-configs");
+                .hasMessageEndingWith(" groups/a alter-configs");
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import proglog.named.v1.Registry;
 import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleEntry.Resource;
@@ -83,6 +84,12 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
 
     ClusterAcl from(Origin client) {
         return new ClusterAcl(file, stored, topics, client);
+    }
+
+    /// This ACL as it would be if the cluster stored `registry`.
+    ClusterAcl with(Registry registry) {
+        AccessVersion version = AccessVersion.of(registry);
+        return new ClusterAcl(file, () -> version, topics, origin);
     }
 
     @Override

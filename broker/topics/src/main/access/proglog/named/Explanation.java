@@ -79,6 +79,17 @@ final class Explanation {
         return findings().allMatch(one -> one.decision().isAllowed());
     }
 
+    /// Whether each operation of the request is allowed, or each is denied.
+    boolean isWholly(boolean isAllowed) {
+        Stream<Operation> asked =
+                operations.contains(OPERATION_ALL)
+                        ? Stream.of(Operation.values())
+                                .filter(one ->
+                                        one != OPERATION_ALL && Permission.exists(resource, one))
+                        : operations.stream();
+        return asked.allMatch(one -> decide(one).isAllowed() == isAllowed);
+    }
+
     /// Why the parts of the request that are allowed, or those that are denied, are so. Each reason
     /// continues that word, as in "by the stored rule …".
     List<String> reasons(boolean isAllowed) {

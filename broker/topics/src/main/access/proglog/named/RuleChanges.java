@@ -1,41 +1,52 @@
 package proglog.named;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import proglog.named.v1.AccessChanged;
+import proglog.named.v1.Registry;
 import proglog.named.v1.RuleEntry;
-import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleLine;
-import proglog.security.Authorizer;
 import proglog.security.Subject;
 
-/// Adds and removes the rules that `caller` names in the words of a policy file, all or none, and
-/// warns where other rules keep a change from having its apparent effect.
+/// Adds and removes the rules that `caller` names in the words of a policy file, all or none. It
+/// adds no rule that would be without effect, and warns where other rules limit a change.
 record RuleChanges(StoredAccess stored, ClusterAcl acl, String node, Subject caller) {
 
     AccessChanged add(List<RuleLine> lines) {
-        List<RuleEntry> rules = new ArrayList<>();
-        for (RuleLine line : lines) {
-            rules.addAll(RuleLines.parse(line));
-            requireUnambiguous(line, rules.getLast());
-        }
+        List<RuleEntry> rules = new NewRules(lines).parse();
+        Registry after = stored.current().toBuilder().addAllRules(rules).build();
+        ClusterAcl then = acl.with(after);
+        lines.forEach(line -> requireEffect(line, then));
         AccessChanged.Builder changed = stored.add(rules, caller).toBuilder();
         for (RuleLine line : lines) {
-            warn("despite", line, RuleLines.parse(line).getFirst().getDenies(), changed);
+            warn("despite", line, denies(line), changed);
         }
         return changed.build();
     }
 
-    // An operator who types that means all topics, and would make an administrator.
-    private static void requireUnambiguous(RuleLine line, RuleEntry rule) {
-        if (line.getObject().equals(Authorizer.EVERYTHING)
-                && rule.getOperation() == Operation.OPERATION_ALL) {
+    /// Adds bindings of Kafka, which may override each other as they did there.
+    AccessChanged addBindings(List<RuleEntry> rules) {
+        rules.forEach(RuleChecks::requireValid);
+        NewRules.requireSound(rules);
+        return stored.add(rules, caller);
+    }
+
+    private static boolean denies(RuleLine line) {
+        return RuleLines.parse(line).getFirst().getDenies();
+    }
+
+    private void requireEffect(RuleLine line, ClusterAcl then) {
+        boolean denies = denies(line);
+        Explanation found = Explanation.ofRule(then, node, line);
+        if (found.isWholly(denies)) {
             throw new IllegalArgumentException(
-                    "* is the cluster, and covers no topic or group: for all of those, write 'logs/*,groups/*,transactions/*' all; for Kafka's All on the cluster, which changes users and rules, write %s all"
-                            .formatted(Authorizer.ACCESS));
+                    "nothing was added: despite '%s', such a request would be %s %s; remove that first"
+                            .formatted(
+                                    RuleLines.text(line),
+                                    denies ? "allowed" : "denied",
+                                    String.join(" and ", found.reasons(denies))));
         }
     }
 

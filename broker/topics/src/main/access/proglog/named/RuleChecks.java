@@ -15,7 +15,8 @@ import proglog.security.Authorizer;
 import proglog.security.LogText;
 import proglog.security.PrincipalName;
 
-/// Says whether the cluster can store a rule, and where a rule does not do what it appears to.
+/// Says whether the cluster can store a rule, and whether the rule does what it appears to. Our own
+/// commands reject a rule that does not. Kafka's port stores it, as Kafka does.
 final class RuleChecks {
 
     private static final String STAR = Permission.ANY_NAME;
@@ -73,29 +74,55 @@ final class RuleChecks {
 
     /// What the author of the valid `rule` may not expect.
     static Stream<String> warnings(RuleEntry rule) {
-        return Stream.of(aboutPrincipal(rule), aboutHost(rule), aboutName(rule), aboutPower(rule))
+        return Stream.concat(defects(rule), aboutPower(rule).stream());
+    }
+
+    /// Why the valid `rule` misses the requests at which it aims. The principal counts as its
+    /// author has spelled it.
+    static Stream<String> defects(RuleEntry rule) {
+        return Stream.of(
+                        aboutPrincipal(rule.getPrincipal()),
+                        aboutHost(rule),
+                        aboutName(rule),
+                        aboutOperation(rule))
                 .flatMap(Optional::stream);
     }
 
-    private static Optional<String> aboutPrincipal(RuleEntry rule) {
-        Optional<String> name = Principal.of(rule.getPrincipal()).map(Principal::name);
-        String shown = LogText.of(rule.getPrincipal());
+    private static Optional<String> aboutPrincipal(String spelled) {
+        Optional<String> name = Principal.of(spelled).map(Principal::name);
+        String shown = LogText.of(spelled);
         if (name.isEmpty()) {
             return Optional.of(
                     "the principal '%s' matches no client: a client is User:<name>, or User:<a distinguished name>"
                             .formatted(shown));
         }
         return when(
-                        name.get().contains(STAR) && !name.get().equals(PrincipalName.EVERYONE),
-                        "the principal '%s' matches only a certificate with a * in its name; User:* is every client"
+                        PrincipalName.looksLikePattern(spelled),
+                        "the principal '%s' is no pattern: name each client, User:* for all of them, or CN=*.<domain> for a wildcard certificate"
                                 .formatted(shown))
                 .or(() ->
                         when(
                                 name.get().equalsIgnoreCase(ANONYMOUS)
-                                        && !name.get().equals(ANONYMOUS),
-                                "the clients without a certificate or a password are %s, in capitals, and not '%s'"
+                                        && !name.get().equals(ANONYMOUS)
+                                        && !spelled.contains("="),
+                                "the clients without a certificate or a password are %1$s, in capitals; for a client named '%2$s', write CN=%2$s"
                                         .formatted(ANONYMOUS, name.get())))
                 .or(() -> aboutSpaces("principal", name.get()));
+    }
+
+    private static Optional<String> aboutOperation(RuleEntry rule) {
+        boolean isOfSettings =
+                rule.getOperation() == Operation.OPERATION_DESCRIBE_CONFIGS
+                        || rule.getOperation() == Operation.OPERATION_ALTER_CONFIGS;
+        return when(
+                !Permission.grantsSomething(rule)
+                        || (isOfSettings
+                                && rule.getResource() == Resource.RESOURCE_TRANSACTIONAL_ID),
+                "no request needs %s on the %s '%s'"
+                        .formatted(
+                                RuleLines.word(rule.getOperation()),
+                                RuleLines.word(rule.getResource()),
+                                LogText.of(rule.getName())));
     }
 
     private static Optional<String> aboutHost(RuleEntry rule) {
@@ -110,9 +137,11 @@ final class RuleChecks {
         if (Permission.isWildcard(rule)) {
             return Optional.empty();
         }
+        boolean isTopic =
+                name.matches("[-\\w.]{1,249}") && (rule.getIsPrefix() || !name.matches("\\.\\.?"));
         return when(
-                        rule.getResource() == RESOURCE_TOPIC && !name.matches("[-\\w.]{1,249}"),
-                        "the rule for the topic '%s' can never match: a topic's name has letters, digits, dots, hyphens and underscores"
+                        rule.getResource() == RESOURCE_TOPIC && !isTopic,
+                        "the rule for the topic '%s' can never match: a topic's name has letters, digits, dots, hyphens and underscores, and covers all its partitions"
                                 .formatted(LogText.of(name)))
                 .or(() ->
                         when(

@@ -28,6 +28,9 @@ import proglog.security.Authorizer;
 /// further fields for a plain permission.
 final class RuleLines {
 
+    /// The object `*`, spelled so that nobody takes it for all topics.
+    static final String CLUSTER = "cluster";
+
     private static final String STAR = Permission.ANY_NAME;
     private static final Pattern ACTION = Pattern.compile("(?s)(deny )?(.*?)(?: from (.+))?");
 
@@ -35,7 +38,7 @@ final class RuleLines {
 
     /// The valid rules that `line` stands for.
     static List<RuleEntry> parse(RuleLine line) {
-        String object = line.getObject();
+        String object = object(line);
         List<Permission> possible =
                 Permission.ALL.stream().filter(one -> one.covers(object)).toList();
         if (possible.isEmpty() || object.matches(".*\\*.+|.*\\\\\\*")) {
@@ -54,6 +57,11 @@ final class RuleLines {
         List<RuleEntry> rules = rules(template, object, words.group(2), possible);
         rules.forEach(RuleChecks::requireValid);
         return rules;
+    }
+
+    /// The object of `line`, as a policy file spells it.
+    static String object(RuleLine line) {
+        return line.getObject().equals(CLUSTER) ? Authorizer.EVERYTHING : line.getObject();
     }
 
     private static String host(String typed) {

@@ -55,6 +55,7 @@ public final class StoredAccess {
     private final AtomicReference<AccessVersion> newest =
             new AtomicReference<>(AccessVersion.UNKNOWN);
     private volatile Supplier<Registry> usersFile = Registry::getDefaultInstance;
+    private volatile boolean hasLogIn = true;
 
     /// @param isLoaded whether `catalogue` has been current since the node's start
     StoredAccess(Catalogue catalogue, BooleanSupplier isLoaded, Supplier<RegistryEditor> editor) {
@@ -112,6 +113,20 @@ public final class StoredAccess {
     public void useUsersFile(Supplier<Registry> contents) {
         usersFile = contents;
         editor.get().reports().commonConfig().useUsersFile(() -> usersOfFile().keySet());
+    }
+
+    /// Says whether one of the node's listeners takes passwords. All nodes have the same listeners.
+    public void useLogIn(boolean takesPasswords) {
+        hasLogIn = takesPasswords;
+    }
+
+    /// Rejects a password with which no client could log in.
+    void requireLogIn() {
+        if (!hasLogIn) {
+            throw Rejection.failedPrecondition(
+                    "no listener of this cluster takes passwords: first give all nodes a kafka-port"
+                            + " without kafka-plaintext, or one of kafka-listeners with SASL");
+        }
     }
 
     /// The users of the node's users file. A stored user hides the one of the same name.

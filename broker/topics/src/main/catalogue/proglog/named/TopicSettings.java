@@ -156,6 +156,28 @@ record TopicSettings(LogState partition) {
         return after;
     }
 
+    /// Rejects those of the `wanted` settings that are about keeping records, and that a topic with
+    /// these settings would not apply. Kafka's port accepts them, as Kafka does.
+    void requireApplied(Map<String, String> wanted) {
+        if (!deletes() && (limit(wanted, AGE, 0) != 0 || limit(wanted, BYTES, 0) != 0)) {
+            throw SettingRule.rejection(
+                    "a limit of size or age needs delete in cleanup.policy: leave the limit out, or"
+                        + " also set "
+                            + (compacts()
+                                    ? "cleanup.policy=compact,delete, which deletes even the latest"
+                                          + " record of a key"
+                                    : "cleanup.policy=delete"));
+        }
+        for (String name : wanted.keySet()) {
+            if (name.matches("(local|remote)\\..*")
+                    && !text(name).equals(SettingRule.of(name).defaultValue())) {
+                throw SettingRule.rejection(
+                        "%s needs tiered storage, which Proglog lacks: leave it out; %s and %s limit what the nodes keep"
+                                .formatted(name, AGE, BYTES));
+            }
+        }
+    }
+
     /// Gives `target` these settings. The partition of the consumer groups gets only the retention.
     LogState.Builder copyTo(LogState.Builder target) {
         LogState source =

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import proglog.LogUnavailableException;
+import proglog.ShellCommand;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Change;
 import proglog.named.v1.Registry;
@@ -93,7 +94,10 @@ final class FormatGate {
         String wayOut =
                 reports.node(node).isPresent()
                         ? "start an upgraded node with its name and an empty data directory"
-                        : "run proglog rebalance --without %s --yes".formatted(node);
+                        : "run "
+                                + ShellCommand.of("proglog rebalance")
+                                        .option("--without", node)
+                                        .option("--yes");
         return "%s; if %s is gone permanently, %s".formatted(obstacle, node, wayOut);
     }
 

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import proglog.CommitLogException;
+import proglog.ShellCommand;
 import proglog.consensus.CommandLog;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.jraft.NodeFiles;
@@ -115,16 +116,19 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
         List<String> lines = new ArrayList<>(describe(topic, policy, due));
         if (present.size() < partitions.size()) {
             lines.add(
-                    "topic %1$s: unknown for %2$s of %3$s partitions, because this node lacks the files; if you add them, check the retention: proglog topic describe %1$s"
+                    "topic %1$s: unknown for %2$s of %3$s partitions, because this node lacks the files; if you add them, check the retention: %4$s"
                             .formatted(
-                                    topic, partitions.size() - present.size(), partitions.size()));
+                                    topic,
+                                    partitions.size() - present.size(),
+                                    partitions.size(),
+                                    ShellCommand.of("proglog topic describe").argument(topic)));
         }
         return List.copyOf(lines);
     }
 
     private static List<String> describe(String topic, CleanupPolicy policy, Due due) {
-        String form =
-                "topic %1$s: %2$s older than %3$s; to keep them: proglog topic configure %1$s %4$s";
+        String form = "topic %1$s: %2$s older than %3$s; to keep them: %4$s";
+        ShellCommand configure = ShellCommand.of("proglog topic configure").argument(topic);
         String year = "=" + Duration.ofDays(365).toMillis();
         List<String> lines = new ArrayList<>();
         if (due.records() > 0) {
@@ -133,7 +137,7 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
                             topic,
                             "up to " + records(due.records()),
                             TimeText.of(policy.retainAge()),
-                            "--retain-age 0"));
+                            configure.option("--retain-age", 0)));
         }
         if (due.losesTombstones()) {
             lines.add(
@@ -141,7 +145,7 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
                             topic,
                             "tombstones",
                             TimeText.of(policy.tombstoneRetention()),
-                            "--config delete.retention.ms" + year));
+                            configure.option("--config", "delete.retention.ms" + year)));
         }
         if (due.losesHistory()) {
             lines.add(
@@ -149,7 +153,7 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
                             topic,
                             "superseded records",
                             TimeText.of(policy.minLag()),
-                            "--config min.compaction.lag.ms" + year));
+                            configure.option("--config", "min.compaction.lag.ms" + year)));
         }
         return lines;
     }

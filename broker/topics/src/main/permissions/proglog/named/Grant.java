@@ -107,6 +107,13 @@ record Grant(Kind kind, Resource resource, Operation operation, List<Action> act
         return isPartOfAction() ? RuleLines.word(operation) : actionWord();
     }
 
+    /// Like [#word], but without the action that a client usually needs next.
+    String leastWord() {
+        return operation == OPERATION_DESCRIBE && Permission.hasNames(resource)
+                ? RuleLines.word(operation)
+                : word();
+    }
+
     /// Whether it needs only one of the operations of an action.
     boolean isPartOfAction() {
         return (kind == Kind.OPERATION || kind == Kind.ON_CLUSTER_OR_TOPIC)

@@ -24,8 +24,11 @@ import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TRANSACTIONAL_ID;
 
 import java.util.List;
+import java.util.Optional;
+import proglog.ShellCommand;
 import proglog.named.v1.RuleEntry.Resource;
 import proglog.security.Action;
+import proglog.security.Subject;
 
 /// The table of permissions. Each row names requests of all ports, and the grants of which their
 /// client needs one. A denial recommends the row's first grant.
@@ -334,5 +337,11 @@ public enum Need {
     /// The word with which `proglog acl add` grants that rule, and as little else as possible.
     public String word() {
         return grants.getFirst().word();
+    }
+
+    /// The command that gives `client` exactly this permission on the resource `name`. Empty if no
+    /// command can spell the two names.
+    public Optional<ShellCommand> grantingCommand(Subject client, String name) {
+        return new GrantHint(client, grants.getFirst(), name).command();
     }
 }

@@ -10,6 +10,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import proglog.ShellCommand;
 import proglog.grpc.CallThread;
 import proglog.named.Replica.Values;
 import proglog.named.v1.LogState;
@@ -99,10 +100,14 @@ record Calls(String name, Optional<String> id, Values values, Isolation isolatio
         String topic = PartitionNames.topic(name);
         String problem =
                 topic.equals(name)
-                        ? "there is no topic '%1$s'; to create it: proglog topic create %1$s"
-                                .formatted(name)
-                        : "there is no partition '%s'; see proglog topic describe %s"
-                                .formatted(name, topic);
+                        ? "there is no topic '%s'".formatted(name)
+                                + ShellCommand.of("proglog topic create")
+                                        .argument(name)
+                                        .hint("; to create it: ")
+                        : "there is no partition '%s'".formatted(name)
+                                + ShellCommand.of("proglog topic describe")
+                                        .argument(topic)
+                                        .hint("; see ");
         return Status.NOT_FOUND.withDescription(problem).asRuntimeException();
     }
 

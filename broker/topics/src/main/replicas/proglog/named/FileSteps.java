@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
+import proglog.ShellCommand;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Recovery;
 
@@ -66,24 +67,23 @@ record FileSteps(ReplicaContext node, ReplicaFiles files) {
     private static void logShared(Path kept) {
         logger.error(
                 "files under an id that two partitions have had were set aside in {}: read them"
-                        + " with `proglog log dump --records {}`, append again what is missing,"
+                        + " with `{}`, append again what is missing,"
                         + " and then delete the directory",
                 kept,
-                kept.resolve("log"));
+                ShellCommand.of("proglog log dump --records").argument(kept.resolve("log")));
     }
 
     private void logLast(Path kept, Optional<LogState> partition) {
         logger.error(
                 "the files of {} were set aside in {}. They may be the last copy of acknowledged"
-                        + " records that the cluster has lost: read them with `proglog log dump"
-                        + " --records {}`, append again what is missing, and then delete the"
-                        + " directory",
+                    + " records that the cluster has lost: read them with `{}`, append again what"
+                    + " is missing, and then delete the directory",
                 partition
                         .filter(one -> Assignments.on(one, node.name()).isPresent())
                         .map(one -> "partition '%s'".formatted(one.getName()))
                         .orElse("a partition that the catalogue does not place on this node"),
                 kept,
-                kept.resolve("log"));
+                ShellCommand.of("proglog log dump --records").argument(kept.resolve("log")));
     }
 
     // A ticket whose proposal is in doubt is proposed again, because it may still be committed.

@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.ShellCommand;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
@@ -107,9 +108,9 @@ final class Reassignments {
             logger.warn(
                     "this node stops before it has handed over its replicas of {}; if a partition"
                             + " is left without a leader, start the node again, and empty it with"
-                            + " ./proglog rebalance --without {}",
+                            + " {}",
                     held().stream().map(LogState::getName).toList(),
-                    node.name());
+                    ShellCommand.of("./proglog rebalance").option("--without", node.name()));
         }
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import proglog.ShellCommand;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
@@ -68,7 +69,7 @@ record SharedFiles(ReplicaFiles files, List<LogState> partitions) {
 
     private String warning(Path kept) throws IOException {
         return ("WARNING: two partitions have had one id, so the files of %s were set aside in %s."
-                        + " Read them with `proglog log dump --records %s`. If they belong to the"
+                        + " Read them with `%s`. If they belong to the"
                         + " partition that you keep, rename the directory to %s while the node is"
                         + " stopped")
                 .formatted(
@@ -76,7 +77,7 @@ record SharedFiles(ReplicaFiles files, List<LogState> partitions) {
                                 .map(partition -> "'%s'".formatted(partition.getName()))
                                 .orElse("one of them"),
                         kept,
-                        kept.resolve("log"),
+                        ShellCommand.of("proglog log dump --records").argument(kept.resolve("log")),
                         files.directory());
     }
 }

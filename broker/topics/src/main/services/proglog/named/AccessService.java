@@ -155,6 +155,8 @@ final class AccessService extends AccessGrpc.AccessImplBase {
         }
         if (request.getStep() == ChangeUserRequest.Step.STEP_DELETE) {
             stored.requireInNoFile(name);
+        } else if (request.getStep() != ChangeUserRequest.Step.STEP_RETIRE) {
+            stored.requireLogIn();
         }
         if (!isStored && request.getStep() == ChangeUserRequest.Step.STEP_RETIRE) {
             return AccessChanged.getDefaultInstance();
@@ -162,7 +164,7 @@ final class AccessService extends AccessGrpc.AccessImplBase {
         AccessChanged.Builder changed = stored.changeUser(name, step(request), caller).toBuilder();
         if (isInFile && !isStored) {
             changed.addWarnings(
-                    "the cluster now stores %s, and ignores that user's line in the nodes' users files"
+                    "the cluster now stores %s in place of the nodes' users files; delete that user's line there"
                             .formatted(name));
         }
         return changed.build();
@@ -227,7 +229,7 @@ final class AccessService extends AccessGrpc.AccessImplBase {
         respond(
                 AccessGrpc.getImportRulesMethod(),
                 responses,
-                caller -> stored.add(request.getRulesList(), caller),
+                caller -> rules(caller).addBindings(request.getRulesList()),
                 ACL_FILES);
     }
 }

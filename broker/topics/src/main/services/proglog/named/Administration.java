@@ -103,11 +103,17 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     "a topic has at most %s partitions: ask for fewer"
                             .formatted(PartitionNames.MAX_PARTITIONS));
         }
-        if (index > 0 && request.getSettingsCount() > 0) {
+        Map<String, String> wanted =
+                TopicSettings.merge(request.getRetention(), request.getSettingsMap());
+        if (index > 0 && !wanted.isEmpty()) {
             throw new IllegalArgumentException(
                     "'%s' is a partition, and inherits the settings of its topic: leave the settings out"
                             .formatted(call.name()));
         }
+        LogState usual = changes.usual();
+        new TopicSettings(usual)
+                .changed(chosen -> chosen.putAll(wanted), usual)
+                .requireApplied(wanted);
         TopicCreation creation =
                 new TopicCreation(
                         PartitionNames.topic(call.name()),
@@ -116,7 +122,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                         request.getRequestId() == 0
                                 ? TopicCreation.newRequestId()
                                 : request.getRequestId(),
-                        TopicSettings.merge(request.getRetention(), request.getSettingsMap()),
+                        wanted,
                         false,
                         List.of());
         List<LogState> partition =
@@ -152,7 +158,9 @@ final class Administration extends LogsGrpc.LogsImplBase {
                     request.getDeletedSettingsList().forEach(chosen::remove);
                     chosen.putAll(wanted);
                 };
-        return changes.batch(LogService.deadline()).configure(called(), change).get();
+        LogState first = called();
+        new TopicSettings(first).changed(change, changes.usual()).requireApplied(wanted);
+        return changes.batch(LogService.deadline()).configure(first, change).get();
     }
 
     @Override

@@ -3,6 +3,7 @@ package proglog.named;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import proglog.ShellCommand;
 import proglog.logs.v1.ConfigureLogRequest;
 import proglog.logs.v1.DeleteLogRequest;
 import proglog.logs.v1.Retention;
@@ -67,8 +68,11 @@ final class GroupsGuard {
         if (partition.equals(PartitionNames.GROUPS) && !request.getDiscardsGroupOffsets()) {
             throw new IllegalArgumentException(
                     INTERNAL
-                            + ". Delete single groups with proglog groups; if the partition is lost: proglog topic delete %s --discard-group-offsets"
-                                    .formatted(partition));
+                            + ". Delete single groups with proglog groups; if the partition is"
+                            + " lost: "
+                            + ShellCommand.of("proglog topic delete")
+                                    .argument(partition)
+                                    .option("--discard-group-offsets"));
         }
     }
 }

@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import proglog.named.v1.AccessChanged;
 import proglog.named.v1.ChangeRulesRequest;
 import proglog.named.v1.ChangeUserRequest;
@@ -30,6 +32,7 @@ import proglog.named.v1.Registry;
 import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleLine;
 import proglog.named.v1.UserEntry;
+import proglog.security.Subject;
 import proglog.security.TestCalls;
 
 /// The calls of `proglog user` and `proglog acl`, down to the catalogue of a single node.
@@ -197,7 +200,7 @@ final class AccessServiceTest {
     }
 
     @Test
-    void warnsOfAChangeThatAnotherRuleOverrides() {
+    void warnsOfAChangeThatAnotherRuleOverridesInPart() {
         assertThat(
                         warnings(
                                 add(
@@ -206,10 +209,10 @@ final class AccessServiceTest {
                                         "ann logs/a deny consume")))
                 .isEmpty();
 
-        assertThat(warnings(add("ann logs/a consume")))
+        assertThat(warnings(add("ann logs/a all")))
                 .singleElement()
                 .asString()
-                .startsWith("despite 'ann logs/a consume', such a request is denied by");
+                .startsWith("despite 'ann logs/a all', such a request is denied by");
         assertThat(warnings(remove("ann logs/b consume")))
                 .singleElement()
                 .asString()
@@ -239,11 +242,10 @@ final class AccessServiceTest {
     }
 
     @Test
-    void anImportedRuleThatCannotBeTypedIsRemovedAsItIsListed() {
+    void aBindingOfKafkasToolsThatCannotBeTypedIsRemovedAsItIsListed() {
         RuleEntry.Builder rule =
                 TestRules.parse("ann logs/a read").getFirst().toBuilder().setPrincipal("Group:ops");
-        assertThat(importRule(rule).getHasChanged()).isTrue();
-        importRule(rule.setName("b"));
+        stored.add(List.of(rule.build(), rule.setName("b").build()), new Subject("root"));
 
         assertThat(remove(list().getRules(0)).getRemovedCount()).isOne();
         assertThat(removeAll("Group:ops").getRemovedCount()).isOne();
@@ -363,5 +365,95 @@ final class AccessServiceTest {
         report.addUsersOfFile("ann");
         assertThatThrownBy(() -> change("ann", STEP_DELETE, ""))
                 .hasMessageContaining("the users file of a has");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "intern * deny all | * is the cluster",
+                "intern cluster deny all | * is the cluster",
+                "intern * deny consume | a denial there covers no topic",
+                "User:* * deny delete | a denial there covers no topic",
+                "int* logs/pay deny consume | is no pattern",
+                "CN=int* logs/pay deny consume | is no pattern",
+                "anonymous logs/pay deny consume | in capitals",
+                "intern logs/pay:1 deny consume | covers all its partitions",
+                "intern logs/pay,salaries deny consume | can never match",
+                "intern logs/.. consume | can never match",
+                "intern transactions/a alter-configs | no request needs alter-configs"
+            })
+    void storesNothingWithARuleThatMissesItsAim(String line, String reason) {
+        assertThatThrownBy(() -> add("intern logs/* consume", line))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(reason);
+        assertThat(rules()).isEmpty();
+    }
+
+    @Test
+    void eachRejectedSpellingHasOneThatSaysWhatIsMeant() {
+        add("User:* * consume", "User:* logs/* consume");
+
+        add("ann cluster deny consume", "bob * deny consume", "bob logs/* deny consume");
+        add("CN=*.example.com logs/a deny consume", "CN=anonymous logs/a deny consume");
+        add("ann * deny inspect");
+
+        assertThat(
+                        List.of(
+                                "ann * consume",
+                                "bob cluster consume",
+                                "bob logs/a consume",
+                                "CN=*.example.com logs/a consume",
+                                "anonymous logs/a consume"))
+                .noneMatch(request -> check(request).getIsAllowed());
+        assertThat(check("ann logs/a consume").getIsAllowed()).isTrue();
+        assertThat(remove("ann cluster deny consume").getRemovedCount()).isOne();
+    }
+
+    @Test
+    void storesNoRuleThatOthersOverrideWholly() {
+        add("ann logs/a deny consume", "bob * create");
+
+        assertThatThrownBy(() -> add("ann logs/a consume"))
+                .hasMessageContaining(
+                        "would be denied by the stored rule 'ann logs/a deny consume'");
+        assertThatThrownBy(() -> add("ann logs/secrets consume"))
+                .hasMessageContaining("would be denied by the policy file");
+        assertThatThrownBy(() -> add("bob logs/a deny create"))
+                .hasMessageContaining("would be allowed by the stored rule 'bob * create'");
+        assertThat(rules()).hasSize(2);
+        assertThat(add("bob logs/a deny all").getHasChanged()).isTrue();
+    }
+
+    @Test
+    void importsNoBindingThatMatchesNothing() {
+        RuleEntry denial = TestRules.parse("ann groups/a deny read").getFirst();
+
+        assertThat(
+                        List.of(
+                                denial.toBuilder().setPrincipal("Group:ops"),
+                                denial.toBuilder().setPrincipal("User:ann\r"),
+                                denial.toBuilder().setHost("a.example"),
+                                denial.toBuilder().setName("a*"),
+                                denial.toBuilder()
+                                        .setOperation(RuleEntry.Operation.OPERATION_WRITE)))
+                .allSatisfy(rule ->
+                        assertThatThrownBy(() -> importRule(rule))
+                                .hasMessageStartingWith("nothing was added: "));
+        assertThat(rules()).isEmpty();
+        assertThat(importRule(denial.toBuilder()).getHasChanged()).isTrue();
+    }
+
+    @Test
+    void takesNoPasswordThatNoListenerWouldAskFor() {
+        change("ann", STEP_ADD, "pen");
+        stored.useLogIn(false);
+
+        assertThatThrownBy(() -> change("bob", STEP_ADD, "pen"))
+                .hasMessageContaining("no listener of this cluster takes passwords");
+        assertThatThrownBy(() -> change("ann", STEP_REPLACE, "ink"))
+                .hasMessageContaining("no listener of this cluster takes passwords");
+        change("ann", STEP_DELETE, "");
+        assertThat(list().getUsersList()).isEmpty();
     }
 }

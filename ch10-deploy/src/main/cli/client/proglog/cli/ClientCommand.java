@@ -13,6 +13,7 @@ import picocli.CommandLine.Spec;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
+import proglog.ShellCommand;
 import proglog.VisibleText;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.Logs;
@@ -77,14 +78,14 @@ abstract class ClientCommand implements Callable<Integer> {
 
     /// Waits for `what`, which `request` asks for. A failure says whether the work may go on, and
     /// if so, that the command `check` shows the result.
-    static <T> T change(String what, String check, Supplier<T> request) {
+    static <T> T change(String what, ShellCommand check, Supplier<T> request) {
         WaitNotice.waitFor(what);
         try {
             return request.get();
         } catch (OutcomeUnknownException unknown) {
             throw new OutcomeUnknownException(
-                    "%s; the cluster may still complete %s, see ./proglog %s"
-                            .formatted(unknown.getMessage(), what, check),
+                    "%s; the cluster may still complete %s%s"
+                            .formatted(unknown.getMessage(), what, check.hint(", see ")),
                     unknown);
         } catch (LogUnavailableException unavailable) {
             throw unavailable.getClass() == LogUnavailableException.class // not a rejection
@@ -96,7 +97,7 @@ abstract class ClientCommand implements Callable<Integer> {
     }
 
     /// Like [#change], for a request without a result.
-    static void perform(String what, String check, Runnable request) {
+    static void perform(String what, ShellCommand check, Runnable request) {
         var _ =
                 change(
                         what,

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import proglog.LogUnavailableException;
+import proglog.ShellCommand;
 import proglog.agent.Spelling;
 import proglog.loadbalance.Logs;
 import proglog.logs.v1.ListLogsResponse;
@@ -83,7 +84,10 @@ class TopicNames {
                                 name,
                                 Spelling.suggestion(name, topics(all))
                                         .map("did you mean '%s'?"::formatted)
-                                        .orElse("to create it: ./proglog topic create " + name)));
+                                        .orElse(
+                                                "to create it: "
+                                                        + ShellCommand.of("./proglog topic create")
+                                                                .argument(name))));
     }
 
     private static List<String> topics(ListLogsResponse all) {

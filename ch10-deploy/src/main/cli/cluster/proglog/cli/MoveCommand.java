@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OutcomeUnknownException;
+import proglog.ShellCommand;
 import proglog.StandardOutput;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.FanOut;
@@ -118,7 +119,7 @@ final class MoveCommand extends ClientCommand {
         LogInfo begun =
                 change(
                         "the move of '%s'".formatted(name),
-                        "log describe " + name,
+                        ShellCommand.of("./proglog log describe").argument(name),
                         () -> logs.move(name, from, to));
         changed();
         return begun;
@@ -147,12 +148,14 @@ final class MoveCommand extends ClientCommand {
         while (hasReplica(log)) {
             if (!progress.pause(PERIOD) || leader.hasPassed()) {
                 throw new OutcomeUnknownException(
-                        "the move of '%1$s' goes on, but %2$s; see ./proglog log describe %1$s"
+                        "the move of '%1$s' goes on, but %2$s; see %3$s"
                                 .formatted(
                                         log.getName(),
                                         leader.hasPassed()
                                                 ? "the log has no leader"
-                                                : "it makes no progress"));
+                                                : "it makes no progress",
+                                        ShellCommand.of("./proglog log describe")
+                                                .argument(log.getName())));
             }
             requireUnderWay(log, target);
             target = downTarget(log).isPresent() ? target : Deadline.after(WITHOUT_LEADER);
@@ -184,8 +187,14 @@ final class MoveCommand extends ClientCommand {
         Optional<String> down = downTarget(log);
         if (down.isPresent() && target.hasPassed()) {
             throw new OutcomeUnknownException(
-                    "the move of '%1$s' has begun, but %2$s is down: start that node, or cancel the move with ./proglog log move %1$s --from %2$s --to %3$s"
-                            .formatted(log.getName(), down.get(), from));
+                    "the move of '%1$s' has begun, but %2$s is down: start that node, or cancel the move with %3$s"
+                            .formatted(
+                                    log.getName(),
+                                    down.get(),
+                                    ShellCommand.of("./proglog log move")
+                                            .argument(log.getName())
+                                            .option("--from", down.get())
+                                            .option("--to", from)));
         }
     }
 

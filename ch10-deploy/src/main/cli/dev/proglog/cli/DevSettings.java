@@ -108,7 +108,7 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
                             .formatted(spelled("broker.id")));
         }
         if (!reasons.isEmpty()) {
-            throw new IllegalArgumentException(String.join(System.lineSeparator(), reasons));
+            throw new IllegalArgumentException(String.join("; ", reasons));
         }
     }
 

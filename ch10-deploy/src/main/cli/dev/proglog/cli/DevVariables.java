@@ -94,7 +94,7 @@ record DevVariables(Map<Setting, String> given) {
             }
         });
         if (!reasons.isEmpty()) {
-            throw new IllegalArgumentException(String.join(System.lineSeparator(), reasons));
+            throw new IllegalArgumentException(String.join("; ", reasons));
         }
     }
 

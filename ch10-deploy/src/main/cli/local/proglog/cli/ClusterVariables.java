@@ -40,7 +40,7 @@ record ClusterVariables(Map<Setting, String> given) {
                     "%s is '%s', must be %s"
                             .formatted(
                                     isZone ? "a zone" : setting.variable(),
-                                    value,
+                                    setting.type().withoutSecrets(value),
                                     setting.type().expected()));
         }
     }
@@ -54,7 +54,7 @@ record ClusterVariables(Map<Setting, String> given) {
                         .map(one -> "%s is rejected: %s".formatted(one.variable(), advice(one)))
                         .toList();
         if (!reasons.isEmpty()) {
-            throw new IllegalArgumentException(String.join(System.lineSeparator(), reasons));
+            throw new IllegalArgumentException(String.join("; ", reasons));
         }
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import proglog.ShellWord;
+import proglog.ShellCommand;
 import proglog.agent.Setting;
 import proglog.security.TlsFiles;
 import proglog.storage.PortableFiles;
@@ -22,7 +22,7 @@ record KafkaClientFiles(ClusterDirectory directory, ClusterPlan plan) {
 
     /// The command that lists the brokers and topics, for a shell.
     String kcatLine() {
-        return "kcat -F %s -L".formatted(ShellWord.of(kcat().toString()));
+        return ShellCommand.of("kcat").option("-F", kcat()).option("-L").toString();
     }
 
     /// The property `bootstrap.servers`, as a line.

@@ -17,7 +17,7 @@ import proglog.agent.Setting;
         description = {
             "Prints every setting as `proglog serve` would use it, with its origin: an option, the"
                 + " environment, a line of the file, or the default. The output is a valid file for"
-                + " --config-file. Starts no node."
+                + " --config-file, except that it leaves out passwords. Starts no node."
         },
         exitCodeList = {"1:the output cannot be written", "2:unknown setting or invalid value"},
         footer = {"  proglog config", "  proglog config --config-file b.yaml | grep -v default"})
@@ -40,7 +40,8 @@ public final class ConfigCommand extends SettingsCommand {
     }
 
     private static String line(Setting setting, Given given) {
-        return "%-50s # %s".formatted(line(setting, given.text()), given.origin());
+        String shown = setting.type().withoutSecrets(given.text());
+        return "%-50s # %s".formatted(line(setting, shown), given.origin());
     }
 
     /// The line of a settings file that gives `setting` this value.

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import proglog.ShellWord;
+import proglog.ShellCommand;
 import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
 import proglog.agent.Setting;
@@ -89,14 +89,15 @@ final class InitCommand extends SettingsCommand {
             String host =
                     Optional.ofNullable(values.get(Setting.ADVERTISE_ADDR)).orElse("localhost");
             print(
-                    "next: make certificates with ./proglog certs node %s --host %s, and copy them to %s"
-                            .formatted(node.node().self().name(), host, certificates));
+                    "next: make certificates with %s, and copy them to %s"
+                            .formatted(
+                                    ShellCommand.of("./proglog certs node")
+                                            .argument(node.node().self().name())
+                                            .option("--host", host),
+                                    certificates));
         }
         Path usual = Path.of(Setting.CONFIG_FILE.fallback()).toAbsolutePath().normalize();
-        print(
-                "next: ./proglog serve"
-                        + (file.equals(usual)
-                                ? ""
-                                : " --config-file " + ShellWord.of(file.toString())));
+        ShellCommand serve = ShellCommand.of("./proglog serve");
+        print("next: " + (file.equals(usual) ? serve : serve.option("--config-file", file)));
     }
 }

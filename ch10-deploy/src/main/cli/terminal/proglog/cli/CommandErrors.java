@@ -79,11 +79,12 @@ final class CommandErrors implements IExecutionExceptionHandler, IParameterExcep
                                     .map(hint -> "; " + hint)
                                     .orElse(""));
         }
+        // The value of an unknown option may be a password.
         String name = isOption ? word.split("=", 2)[0] : word;
         return "unknown %s '%s'%s"
                 .formatted(
                         isOption ? "option" : "command",
-                        word,
+                        name,
                         KafkaOptions.hint(name, command)
                                 .or(() ->
                                         Spelling.suggestion(name, List.copyOf(known))

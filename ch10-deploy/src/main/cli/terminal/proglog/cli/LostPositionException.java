@@ -3,6 +3,7 @@ package proglog.cli;
 import java.util.Optional;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
+import proglog.ShellCommand;
 
 /// The log does not have the position of a consumer. The message says what to do about it.
 final class LostPositionException extends RuntimeException {
@@ -25,15 +26,15 @@ final class LostPositionException extends RuntimeException {
                         ? "retention or a trim has deleted the next %s offsets"
                                 .formatted(reason.range().first() - reason.offset())
                         : "that is past the end of the log, " + reason.range();
+        ShellCommand positions = ShellCommand.of("./proglog positions").argument(name);
+        String hint =
+                log.map(one -> positions.option("--log", one))
+                        .orElse(positions)
+                        .option("--reset", isBehind ? "first" : "next")
+                        .hint("; to continue, run: ");
         return new LostPositionException(
-                "consumer %s is at position %s, and %s; to continue, run: ./proglog positions %s%s --reset %s"
-                        .formatted(
-                                quoted(name),
-                                reason.offset(),
-                                found,
-                                log.map("--log %s "::formatted).orElse(""),
-                                quoted(name),
-                                isBehind ? "first" : "next"),
+                "consumer '%s' is at position %s, and %s%s"
+                        .formatted(name, reason.offset(), found, hint),
                 reason);
     }
 
@@ -61,10 +62,5 @@ final class LostPositionException extends RuntimeException {
 
     OffsetOutOfRangeException reason() {
         return reason;
-    }
-
-    // For a shell: others choose the name, and an operator copies the command.
-    private static String quoted(String name) {
-        return "'" + name.replace("'", "'\\''") + "'";
     }
 }

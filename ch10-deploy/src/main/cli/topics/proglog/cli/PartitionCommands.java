@@ -10,6 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import proglog.LogUnavailableException;
+import proglog.ShellCommand;
 import proglog.StandardOutput;
 import proglog.grpc.NotPermittedException;
 import proglog.loadbalance.Logs;
@@ -117,12 +118,12 @@ final class PartitionCommands {
 
         @Override
         void run(Logs logs, String log) {
-            var exists = options.create(logs, log, partitions, "log list");
+            var exists =
+                    options.create(logs, log, partitions, ShellCommand.of("./proglog log list"));
             if (exists.isPresent() && !mayExist) {
                 throw exists.get();
             }
             if (exists.isEmpty()) {
-                options.warning(log, options.settings()).ifPresent(this::note);
                 changed();
             }
             try {
@@ -180,7 +181,8 @@ final class PartitionCommands {
 
         @Override
         Optional<String> forOtherPartitions(String topic) {
-            return Optional.of("use ./proglog topic describe " + topic);
+            return Optional.of(
+                    "use " + ShellCommand.of("./proglog topic describe").argument(topic));
         }
 
         @Override
@@ -208,9 +210,10 @@ final class PartitionCommands {
         @Override
         void run(Logs logs, String log) {
             options.check();
-            LogInfo result = options.apply(logs, log, "log describe " + log);
+            LogInfo result =
+                    options.apply(
+                            logs, log, ShellCommand.of("./proglog log describe").argument(log));
             options.lines(result).forEach(out()::println);
-            options.warning(log, result.getSettingsMap()).ifPresent(this::note);
             changed();
         }
     }
@@ -254,7 +257,10 @@ final class PartitionCommands {
         }
 
         private void delete(String log, Runnable request) {
-            perform("the deletion of '%s'".formatted(log), "log list", request);
+            perform(
+                    "the deletion of '%s'".formatted(log),
+                    ShellCommand.of("./proglog log list"),
+                    request);
             changed();
             out().println("deleted " + log);
         }
@@ -311,7 +317,7 @@ final class PartitionCommands {
             LogInfo recovered =
                     change(
                             "the recovery of '%s'".formatted(log),
-                            "log describe " + log,
+                            ShellCommand.of("./proglog log describe").argument(log),
                             () -> logs.recover(log));
             changed();
             out().println(

@@ -7,6 +7,7 @@ import java.util.Map;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OutcomeUnknownException;
+import proglog.ShellCommand;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.ConsumerOffsets;
 import proglog.loadbalance.Proglog;
@@ -32,8 +33,8 @@ record RecoveryReport(Proglog cluster, String log, PrintWriter out) {
         } else if (!now.hasRecoveredEnd()) {
             out.println(
                     "that node runs an earlier version, so groups may skip records; to"
-                            + " check and reset the groups, run: proglog positions --log "
-                            + log);
+                            + " check and reset the groups, run: "
+                            + ShellCommand.of("proglog positions").option("--log", log));
         } else {
             print(now.getRecoveredEnd());
         }
@@ -54,8 +55,11 @@ record RecoveryReport(Proglog cluster, String log, PrintWriter out) {
             reason = String.valueOf(lost.getMessage());
         }
         throw new OutcomeUnknownException(
-                "the recovery of '%1$s' goes on, but %2$s; see ./proglog log describe %1$s"
-                        .formatted(log, reason));
+                "the recovery of '%1$s' goes on, but %2$s; see %3$s"
+                        .formatted(
+                                log,
+                                reason,
+                                ShellCommand.of("./proglog log describe").argument(log)));
     }
 
     private void print(long end) {
@@ -74,8 +78,10 @@ record RecoveryReport(Proglog cluster, String log, PrintWriter out) {
             }
         } catch (CommitLogException unknown) {
             out.println(
-                    "the consumers cannot be listed (%s); to see them later: proglog positions --log %s"
-                            .formatted(unknown.getMessage(), log));
+                    "the consumers cannot be listed (%s); to see them later: %s"
+                            .formatted(
+                                    unknown.getMessage(),
+                                    ShellCommand.of("proglog positions").option("--log", log)));
         }
     }
 

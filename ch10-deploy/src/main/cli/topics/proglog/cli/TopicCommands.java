@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import proglog.LogUnavailableException;
+import proglog.ShellCommand;
 import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Logs;
 import proglog.loadbalance.Proglog;
@@ -68,6 +69,10 @@ final class TopicCommands {
         return topics > 1 ? Optional.of(FanOut.CALLS.atMost(topics)) : Optional.empty();
     }
 
+    private static ShellCommand described(String topic) {
+        return ShellCommand.of("./proglog topic describe").argument(topic);
+    }
+
     private static String partitions(long count) {
         return count + (count == 1 ? " partition" : " partitions");
     }
@@ -83,6 +88,7 @@ final class TopicCommands {
     private static final class Create extends TopicChangeCommand {
 
         private static final int DEFAULT = -1; // as in Kafka's requests
+        private static final int MAX_REPLICAS = 3;
 
         @Mixin private TopicNames names = new TopicNames();
         @Mixin private TopicOptions options = new TopicOptions();
@@ -97,8 +103,8 @@ final class TopicCommands {
                 names = {"-r", "--replicas", "--replication-factor"},
                 paramLabel = "<n>",
                 description =
-                        "Fail if the cluster has fewer nodes. A partition always has three"
-                                + " replicas, or one on each node of a smaller cluster.")
+                        "Fail if a partition would have fewer replicas. It always has three, or one"
+                                + " on each node of a smaller cluster.")
         private int replicas = DEFAULT;
 
         @Option(
@@ -139,6 +145,11 @@ final class TopicCommands {
                             "the replication factor %s exceeds the number of nodes, which is %s; leave it out"
                                     .formatted(replicas, nodes.size()));
                 }
+                if (replicas > MAX_REPLICAS && !isDev) {
+                    throw new IllegalArgumentException(
+                            "the replication factor is %s, but a partition has at most %s replicas; leave it out"
+                                    .formatted(replicas, MAX_REPLICAS));
+                }
             } catch (StatusRuntimeException failure) {
                 // A client that may not list the nodes learns the factor after the creation.
                 if (failure.getStatus().getCode() != Status.Code.PERMISSION_DENIED) {
@@ -164,11 +175,10 @@ final class TopicCommands {
 
         private Runnable create(Logs logs, String topic) {
             int count = partitions == DEFAULT ? 1 : partitions;
-            if (options.create(logs, topic, count, "topic describe " + topic).isEmpty()) {
+            if (options.create(logs, topic, count, described(topic)).isEmpty()) {
                 return () -> {
                     changed();
                     out().println("created %s with %s".formatted(topic, partitions(count)));
-                    options.warning(topic, options.settings()).ifPresent(this::note);
                     if (replicas != DEFAULT) {
                         noteReplicas(logs, topic);
                     }
@@ -177,8 +187,8 @@ final class TopicCommands {
                 return () -> out().println("%s exists already, and is unchanged".formatted(topic));
             } else {
                 throw new IllegalArgumentException(
-                        "there is a topic '%1$s' already; see ./proglog topic describe %1$s"
-                                .formatted(topic));
+                        "there is a topic '%1$s' already; see %2$s"
+                                .formatted(topic, described(topic)));
             }
         }
     }
@@ -218,10 +228,9 @@ final class TopicCommands {
         }
 
         private Runnable configure(Logs logs, String topic) {
-            LogInfo result = options.apply(logs, topic, "topic describe " + topic);
+            LogInfo result = options.apply(logs, topic, described(topic));
             return () -> {
                 options.lines(result).forEach(out()::println);
-                options.warning(topic, result.getSettingsMap()).ifPresent(this::note);
                 changed();
             };
         }
@@ -284,11 +293,11 @@ final class TopicCommands {
             }
             // The cluster rejects this unless the topic still has the partitions that were seen.
             if (new TopicOptions()
-                    .create(logs, topic + ":" + present, more, "topic describe " + topic)
+                    .create(logs, topic + ":" + present, more, described(topic))
                     .isPresent()) {
                 throw new IllegalStateException(
-                        "another client has just added partitions to '%1$s'; see ./proglog topic describe %1$s"
-                                .formatted(topic));
+                        "another client has just added partitions to '%1$s'; see %2$s"
+                                .formatted(topic, described(topic)));
             }
             return () -> {
                 changed();
@@ -369,7 +378,7 @@ final class TopicCommands {
         private Runnable delete(Logs logs, String topic, List<LogInfo> partitions) {
             perform(
                     "the deletion of '%s'".formatted(topic),
-                    "topic list",
+                    ShellCommand.of("./proglog topic list"),
                     discardsOffsets ? logs::discardGroupOffsets : () -> logs.delete(topic));
             return () -> {
                 changed();

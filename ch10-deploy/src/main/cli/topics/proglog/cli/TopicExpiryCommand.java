@@ -9,6 +9,7 @@ import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
+import proglog.ShellCommand;
 import proglog.StandardOutput;
 import proglog.grpc.Failures;
 import proglog.grpc.TimeSpan;
@@ -66,7 +67,7 @@ final class TopicExpiryCommand extends ClientCommand {
             now =
                     change(
                             "the change of the hold",
-                            "topic expiry",
+                            ShellCommand.of("./proglog topic expiry"),
                             () -> call(cluster, calls -> calls.setHold(request)));
             changed();
         } else {

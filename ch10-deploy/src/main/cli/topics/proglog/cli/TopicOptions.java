@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import proglog.ShellCommand;
 import proglog.agent.ByteSize;
 import proglog.agent.SettingType;
 import proglog.grpc.TimeSpan;
@@ -55,7 +55,7 @@ class TopicOptions {
     ///
     /// @param check the command that shows the result
     Optional<IllegalArgumentException> create(
-            Logs logs, String name, int partitions, String check) {
+            Logs logs, String name, int partitions, ShellCommand check) {
         try {
             var _ =
                     ClientCommand.change(
@@ -100,27 +100,6 @@ class TopicOptions {
         return retention.build();
     }
 
-    /// A warning if these options set a limit that `topic` ignores with the `settings` that it has.
-    Optional<String> warning(String topic, Map<String, String> settings) {
-        String policy = settings.getOrDefault("cleanup.policy", "delete");
-        if (policy.contains("delete") || !setsLimit()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                "'%1$s' ignores its limits of size and age, because its cleanup.policy lacks delete; to apply them%2$s: ./proglog topic configure %1$s --set cleanup.policy=%3$sdelete"
-                        .formatted(
-                                topic,
-                                policy.isBlank() ? "" : ", even to the latest record of a key",
-                                policy.isBlank() ? "" : "compact,"));
-    }
-
-    private boolean setsLimit() {
-        return retention().getBytes() > 0
-                || retention().getAgeMillis() > 0
-                || Stream.of("retention.bytes", "retention.ms")
-                        .anyMatch(name -> !settings().getOrDefault(name, "-1").startsWith("-"));
-    }
-
     private static String valid(String option, String text, SettingType type) {
         if (!type.accepts(text)) {
             throw new IllegalArgumentException(
@@ -155,7 +134,7 @@ class TopicOptions {
         /// Changes the topic `name`, and returns its first partition.
         ///
         /// @param check the command that shows the result
-        LogInfo apply(Logs logs, String name, String check) {
+        LogInfo apply(Logs logs, String name, ShellCommand check) {
             return ClientCommand.change(
                     "the change of '%s'".formatted(name),
                     check,

@@ -18,6 +18,7 @@ import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
+import proglog.ShellCommand;
 import proglog.grpc.LogPlace;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.FanOut;
@@ -168,7 +169,7 @@ final class TopicTrimCommand extends TopicChangeCommand {
         OffsetRange left =
                 change(
                         "the trim of " + name,
-                        "topic describe " + trim.topic(),
+                        ShellCommand.of("./proglog topic describe").argument(trim.topic()),
                         () -> logs.trim(trim.log(), trim.first()));
         return () -> {
             if (trim.deletes()) {

@@ -7,6 +7,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import proglog.OffsetRange;
+import proglog.ShellCommand;
 import proglog.StandardOutput;
 import proglog.loadbalance.Logs;
 import proglog.logs.v1.ListLogsResponse;
@@ -51,7 +52,7 @@ final class TrimCommand extends ClientCommand {
         OffsetRange left =
                 change(
                         "the trim of '%s'".formatted(name),
-                        "log describe " + name,
+                        ShellCommand.of("./proglog log describe").argument(name),
                         () -> logs.trim(name, before.orElseGet(() -> logs.trim(name, 0).next())));
         changed();
         out().println("%s has the offsets %s".formatted(name, left));

@@ -25,7 +25,7 @@ import proglog.named.v1.RuleLine;
         exitCodeList = {
             "0:done",
             "1:nothing was changed: the cluster is unavailable, or the rule is in a file",
-            "2:wrong usage, an invalid rule, or no such rule",
+            "2:wrong usage, a rule that is invalid or would have no effect, or no such rule",
             "3:the change may be stored, or a node has not confirmed it",
             "4:not permitted",
             "7:acl check: the ACL denies the request"

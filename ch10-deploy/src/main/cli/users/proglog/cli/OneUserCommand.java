@@ -7,6 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Unmatched;
+import proglog.LogUnavailableException;
 import proglog.agent.Setting;
 import proglog.grpc.WaitNotice;
 import proglog.kafka.UsersFile;
@@ -46,6 +47,11 @@ abstract class OneUserCommand extends UsersCommand {
             throw new IllegalArgumentException(
                     "passwords need Kafka's port with TLS, so the cluster needs the engine"
                             + " jraft and PROGLOG_KAFKA_PLAINTEXT=false");
+        }
+        if (isStopped()) { // a user that it stores would keep its password, whatever the file says
+            throw new LogUnavailableException(
+                    "the local cluster is stopped, so its users cannot be changed; start it with"
+                            + " ./proglog up");
         }
         if (actsOnFile()) {
             inFile(file());

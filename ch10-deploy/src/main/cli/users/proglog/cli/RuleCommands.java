@@ -17,7 +17,8 @@ final class RuleCommands {
 
     private static final String OBJECT =
             "logs/<topic>, groups/<group> or transactions/<id>, where a final * matches any text;"
-                + " several with commas between them; or * for the cluster and its default log.";
+                    + " several with commas between them; or cluster, or *, for the cluster and its"
+                    + " default log.";
 
     private RuleCommands() {}
 
@@ -46,7 +47,7 @@ final class RuleCommands {
             ChangeRulesRequest.Builder request =
                     ChangeRulesRequest.newBuilder().setRemoves(removes);
             // The name of a group may have a comma.
-            for (String object : objects.split(", ?(?=\\w+/|\\*(,|$))", -1)) {
+            for (String object : objects.split(", ?(?=\\w+/|(\\*|cluster)(,|$))", -1)) {
                 actions.forEach(action ->
                         request.addRulesBuilder()
                                 .setPrincipal(principal)

@@ -2,6 +2,7 @@ package proglog.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import proglog.ShellCommand;
 
 /// What a new user needs next: permissions, and the properties of its clients. Immutable.
 ///
@@ -22,27 +23,32 @@ record UserAdvice(String name, String servers, String authority) {
                 directory.certificates().resolve("ca.pem").toString().replace('\\', '/'));
     }
 
-    /// @param options with which the command has addressed the cluster
-    void printForCluster(String options, PrintWriter out) {
+    /// @param add `acl add`, with the options that address the cluster
+    void printForCluster(ShellCommand add, PrintWriter out) {
+        ShellCommand toUser = add.argument(name);
         print(
                 """
                 grant permissions, such as:
-                  ./proglog acl add %1$s logs/orders produce consume%2$s
-                  ./proglog acl add %1$s groups/%1$s consume%2$s
+                  %s
+                  %s
                 """
-                        .formatted(name, options),
+                        .formatted(
+                                toUser.argument("logs/orders")
+                                        .argument("produce")
+                                        .argument("consume"),
+                                toUser.argument("groups/" + name).argument("consume")),
                 out);
     }
 
-    void printForFile(String policy, PrintWriter out) {
+    void printForFile(PrintWriter out) {
         print(
                 """
-                grant permissions in %2$s, such as:
+                grant permissions in the ACL of every node, such as:
                   p, %1$s, logs/orders, produce
                   p, %1$s, logs/orders, consume
                   p, %1$s, groups/%1$s, consume
                 """
-                        .formatted(name, policy),
+                        .formatted(name),
                 out);
     }
 

@@ -9,6 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
+import proglog.ShellCommand;
 import proglog.StandardOutput;
 import proglog.VisibleText;
 import proglog.grpc.WaitNotice;
@@ -25,8 +26,7 @@ import proglog.named.v1.RuleLine;
         description =
                 "Manages the users who log in on Kafka's port with SASL. A user's name is the"
                     + " principal in the ACL. The cluster stores the users, and a change returns"
-                    + " when every node uses it. With --file, or while the local cluster is"
-                    + " stopped, the commands act on a users file.",
+                    + " when every node uses it. With --file, the commands act on a users file.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
@@ -77,7 +77,7 @@ final class UserCommand {
             var _ = send(cluster, Step.STEP_ADD, password());
             out().printf("added the user %s to %s%n", name(), cluster.name());
             printEarlierRules(cluster);
-            advice().printForCluster(serverOptions(), out());
+            advice().printForCluster(addressed(ShellCommand.of("./proglog acl add")), out());
         }
 
         @Override
@@ -87,12 +87,8 @@ final class UserCommand {
             String password = password();
             file.make(false, users -> users.with(name(), password), err());
             out().printf("added the user %s to %s%n", name(), file.stored().path());
-            advice().printForFile(
-                            isLocal()
-                                    ? directory().accessPolicy().toString()
-                                    : "the ACL of every node",
-                            out());
-            if (isNew && !isLocal()) {
+            UserAdvice.ofOtherCluster(name()).printForFile(out());
+            if (isNew) {
                 out().printf(
                                 "only %s can read the file; if a node runs as another user, chown"
                                         + " it%n",
@@ -166,8 +162,9 @@ final class UserCommand {
             if (hasChanged && keepsOld) {
                 out().printf(
                                 "the old password works, too; when all clients have the new one:"
-                                        + " ./proglog user retire %s%s%n",
-                                name(), serverOptions());
+                                        + " %s%n",
+                                addressed(
+                                        ShellCommand.of("./proglog user retire").argument(name())));
             }
         }
 
@@ -251,9 +248,13 @@ final class UserCommand {
         private void report(String place) {
             out().printf(
                             "deleted the user %s from %s; the ACL's rules for that name still apply"
-                                    + " to a certificate or a new user, until: ./proglog acl remove"
-                                    + " %1$s --all%3$s%n",
-                            name(), place, serverOptions());
+                                    + " to a certificate or a new user, until: %s%n",
+                            name(),
+                            place,
+                            addressed(
+                                    ShellCommand.of("./proglog acl remove")
+                                            .argument(name())
+                                            .option("--all")));
         }
     }
 
@@ -286,6 +287,9 @@ final class UserCommand {
 
         private static List<String> passwords(ListAccessResponse.User user) {
             List<String> notes = new ArrayList<>();
+            if (user.getIsStored() && user.getIsInFile()) {
+                notes.add("is stored in the cluster; delete its line from the nodes' users files");
+            }
             if (user.getHasOldPassword()) {
                 notes.add("also has an old password, until user retire");
             }

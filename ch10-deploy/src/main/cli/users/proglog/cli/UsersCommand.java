@@ -2,14 +2,15 @@ package proglog.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
-import proglog.ShellWord;
+import proglog.ShellCommand;
 
 /// Base class of the commands for users. It decides whether they act on a cluster or on a file.
 abstract class UsersCommand extends LocalCommand {
@@ -45,7 +46,8 @@ abstract class UsersCommand extends LocalCommand {
         return file.isPresent() || isStopped();
     }
 
-    private boolean isStopped() throws IOException {
+    /// Whether the command is about the cluster of `proglog up`, and that does not run.
+    boolean isStopped() throws IOException {
         return file.isEmpty()
                 && !server.namesAddress()
                 && directory().plan().isPresent()
@@ -70,19 +72,22 @@ abstract class UsersCommand extends LocalCommand {
         return ClusterAccess.connect(server, directory(), err());
     }
 
-    /// The options with which this command has addressed its cluster, each behind a space.
-    String serverOptions() {
-        var parsed = command.commandLine().getParseResult();
-        return Stream.of("--addr", "--certs", "--as")
-                .filter(parsed::hasMatchedOption)
-                .map(option ->
-                        " %s %s"
-                                .formatted(
-                                        option,
-                                        ShellWord.of(
-                                                parsed.matchedOption(option)
-                                                        .stringValues()
-                                                        .getLast())))
-                .collect(Collectors.joining());
+    /// `other`, addressed to the cluster of this command.
+    ShellCommand addressed(ShellCommand other) {
+        ShellCommand addressed = other;
+        for (String option : serverOptions()) {
+            addressed =
+                    addressed.option(
+                            option, parsed().matchedOption(option).stringValues().getLast());
+        }
+        return addressed;
+    }
+
+    private List<String> serverOptions() {
+        return Stream.of("--addr", "--certs", "--as").filter(parsed()::hasMatchedOption).toList();
+    }
+
+    private ParseResult parsed() {
+        return command.commandLine().getParseResult();
     }
 }

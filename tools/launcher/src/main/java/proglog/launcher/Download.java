@@ -32,13 +32,21 @@ record Download(Machine machine, MavenSettings settings, URI address, Optional<S
     private static final Pattern PROPERTY =
             Pattern.compile("-D((?:javax?\\.net|https?)\\.[\\w.]+)=(?:\"([^\"]*)\"|(\\S*))");
 
+    private static final Pattern SLASH_IN_PASSWORD =
+            Pattern.compile("//[^/@\\[:]*:(?!\\d+/)[^/@]*/[^@]*@");
+
     /// The address without a password.
     String shown() {
         return withoutLogin(address.toString());
     }
 
     static String withoutLogin(String address) {
-        return address.replaceFirst("//[^/]*@", "//");
+        return SLASH_IN_PASSWORD.matcher(address).replaceFirst("//").replaceFirst("//[^/]*@", "//");
+    }
+
+    /// Whether a slash in its password would make a part of that the port, which errors repeat.
+    static boolean hasSlashInPassword(String address) {
+        return SLASH_IN_PASSWORD.matcher(address).find();
     }
 
     byte[] bytes() {
@@ -52,7 +60,7 @@ record Download(Machine machine, MavenSettings settings, URI address, Optional<S
                 return body.readNBytes(MAX_BYTES);
             }
         } catch (IOException | IllegalArgumentException e) {
-            throw failure(e.toString());
+            throw failure(withoutLogin(e.toString()));
         }
     }
 

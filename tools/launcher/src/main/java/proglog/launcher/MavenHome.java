@@ -70,6 +70,9 @@ record MavenHome(Machine machine, Path root) {
 
     private URI address(String text) {
         try {
+            if (Download.hasSlashInPassword(text)) {
+                throw new URISyntaxException(text, "write the / in its password as %2F");
+            }
             return new URI(text.replace(" ", "%20"));
         } catch (URISyntaxException e) {
             throw LaunchException.notBuilt(

@@ -230,6 +230,15 @@ final class MavenHomeTest {
     }
 
     @Test
+    void repeatsNoPartOfAPasswordWithASlash() throws IOException {
+        settings(mirror("company", "*").replace("//127", "//zoe:hun/ter2@127"));
+
+        assertThatThrownBy(this::install)
+                .hasMessageContaining("%2F")
+                .hasMessageNotContainingAny("hun", "ter2");
+    }
+
+    @Test
     void namesTheAddressAndTheWayAroundIt() throws IOException {
         settings(mirror("empty", "*").replace("//127", "//zoe:secret@127"));
 
