@@ -30,7 +30,7 @@ record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /// @param leader empty while there is none
-    /// @param isReported whether a replica has reported the offsets and the size, else they are 0
+    /// @param isUnknown whether no replica has reported the offsets and the size, which are then 0
     private record Log(
             String name,
             String leader,
@@ -38,7 +38,7 @@ record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
             long first,
             long next,
             long bytes,
-            boolean isReported) {}
+            boolean isUnknown) {}
 
     /// @param isKnown false while the cluster has no majority to ask; the logs may be stale then
     private record Logs(boolean isKnown, List<Log> logs) {}
@@ -81,7 +81,7 @@ record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
                 log.getFirst(),
                 log.getNext(),
                 log.getBytes(),
-                PartitionFigures.offsets(log).isPresent());
+                PartitionFigures.offsets(log).isEmpty());
     }
 
     // A RemoteLog holds nothing but its open calls, and a download goes on after this method.

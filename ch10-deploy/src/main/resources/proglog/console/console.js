@@ -1,6 +1,6 @@
 // The page shows the events of one console. If that console fails, it switches to another one of the cluster.
 // Values come from clients, so they are inserted as text, never as markup.
-import { $, at, bytes, chosen, clock, halt, home, isAlmostFull, make, publish, seconds, sentence, size, switchTo, text, whole, zone } from './page.js';
+import { $, at, bytes, chosen, halt, home, isAlmostFull, make, moment, publish, seconds, sentence, size, switchTo, text, whole, zone } from './page.js';
 import { listen } from './events.js';
 import { authorization, onNewToken, visit } from './token.js';
 import { isHeld, item } from './records.js';
@@ -201,7 +201,7 @@ function draw() {
   text($('cluster'), state.cluster);
   text($('self'), state.self);
   if (!$('nodes-view').hidden) document.title = state.leader ? `${state.leader} leads · Proglog` : 'no leader · Proglog';
-  for (const part of [$('nodes'), $('ring'), $('pace'), $('leader')]) part.classList.toggle('stale', searching);
+  document.querySelector('main').classList.toggle('stale', searching);
   drawLeader();
   drawNodes();
   drawRing();
@@ -233,7 +233,7 @@ function drawLeader() {
     text(line, searching ? `${leader.name} led when last seen` : `${leader.name} leads`);
     const change = state.reigns.findLast((one) => one.leader === leader.name && one.term === state.term);
     const gap = gaps.get(state.term);
-    text($('since'), (change ? `since ${clock(change.at)}` : '') + (gap ? `, after ${seconds(gap)} without a leader` : '') || '\u00a0');
+    text($('since'), (change ? `since ${moment(change.at)}` : '') + (gap ? `, after ${seconds(gap)} without a leader` : '') || '\u00a0');
     return;
   }
   if (!missing) {
@@ -246,7 +246,7 @@ function drawLeader() {
 }
 
 function stopwatch() {
-  if (missing) text($('since'), `${seconds(performance.now() - missing)} without a leader`);
+  if (missing) text($('since'), `${seconds(performance.now() - missing)} without a ${searching ? 'known ' : ''}leader`);
 }
 
 // ---- the nodes
@@ -285,7 +285,7 @@ function drawNode(card, node, most) {
   if (!status) return;
   text(card.querySelector('.t'), whole.format(status.term));
   text(card.querySelector('.c'), whole.format(status.commit));
-  text(card.querySelector('.l'), node.lag < 0 ? '–' : whole.format(node.lag));
+  text(card.querySelector('.l'), node.lag < 0 || !node.isReached ? '–' : whole.format(node.lag));
   card.querySelector('.l').classList.toggle('behind', node.lag > 0);
   const records = status.next - status.first + recordsOn(node.name);
   text(card.querySelector('.n'), node.isReached && records >= 0 ? whole.format(records) : '–');
@@ -477,7 +477,7 @@ function drawEvents() {
       item.dataset.kind = one.kind;
       const gap = one.kind === 'leads' ? gaps.get(one.term) : 0;
       const more = (one.term ? `term ${one.term}` : '') + (gap ? ` · ${seconds(gap)} without a leader` : '');
-      item.append(make('time', 'quiet', clock(one.when)), make('span', '', one.words), make('span', 'quiet', more));
+      item.append(make('time', 'quiet', moment(one.when)), make('span', '', one.words), make('span', 'quiet', more));
       return item;
     }),
     ...(areEventsCut ? [make('li', 'quiet', 'Older events are not shown.')] : []),

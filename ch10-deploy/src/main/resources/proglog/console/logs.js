@@ -11,7 +11,7 @@ let drawn = '';
 
 /** The number of records in the replicas on a node; NaN while it is unknown. @type {(node: string) => number} */
 export function recordsOn(node) {
-  const counts = logs.flatMap((log) => log.copies.filter((one) => one.node === node).map((one) => (log.isReported ? Math.max(0, one.next - log.first) : NaN)));
+  const counts = logs.flatMap((log) => log.copies.filter((one) => one.node === node).map((one) => (log.isUnknown ? NaN : Math.max(0, one.next - log.first))));
   return isKnown ? counts.reduce((sum, count) => sum + count, 0) : NaN;
 }
 
@@ -42,7 +42,7 @@ function draw() {
   $('logs').tBodies[0].replaceChildren(
     line('', '', 'on every node', '', ''),
     ...listed.map((log) =>
-      line(log.name, log.leader || make('span', 'behind', 'none'), replicas(log), ...(log.isReported ? [whole.format(log.next - log.first), size(log.bytes)] : ['–', '–'])),
+      line(log.name, log.leader || make('span', 'behind', 'none'), replicas(log), ...(log.isUnknown ? ['–', '–'] : [whole.format(log.next - log.first), size(log.bytes)])),
     ),
   );
   [...$('logs').querySelectorAll('button')].find((one) => one.dataset.log === focused)?.focus({ preventScroll: true });
@@ -55,7 +55,7 @@ function showNoTail(reason) {
 }
 
 async function tail(log) {
-  if (!log.isReported) return showNoTail(`of ${log.name} are unknown until it has a leader`);
+  if (log.isUnknown) return showNoTail(`of ${log.name} are unknown until it has a leader`);
   if (log.next === log.first) return showNoTail(`none in ${log.name}`);
   const oldest = Number($('tail').lastElementChild?.dataset.offset ?? -1);
   const newest = Number($('tail').firstElementChild?.dataset.offset ?? -1);

@@ -235,7 +235,7 @@ export function overview({ root, signal }) {
   function drawGroups() {
     const { data, failure = '' } = knownGroups();
     const late = (data?.groups ?? []).filter((one) => one.lag > 0 || one.isPartial).sort((a, b) => b.lag - a.lag);
-    const none = data?.groups.length ? 'No group lags.' : 'There are no consumer groups that you may see.';
+    const none = data?.groups.length ? (isDoubtful() || data.isStale ? 'It is not known whether a group lags.' : 'No group lags.') : 'There are no consumer groups that you may see.';
     fillGroups(late.slice(0, ROWS), !data ? failure : late.length > ROWS ? `and ${whole.format(late.length - ROWS)} more` : late.length ? '' : none);
   }
 

@@ -58,6 +58,8 @@ export const whole = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 export const clock = (millis) => new Date(millis).toLocaleTimeString('en-GB');
 // The year comes first, so that the fields for a time read it again.
 export const dayAndClock = (millis) => `${new Date(millis).toLocaleDateString('sv-SE')} ${clock(millis)}`;
+// A time of the day alone means today.
+export const moment = (millis) => (new Date(millis).toDateString() === new Date().toDateString() ? clock(millis) : dayAndClock(millis));
 export const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 export const seconds = (millis) => (millis / 1000).toFixed(1) + ' s';
 

@@ -1,5 +1,5 @@
 // Records in lists, and one of them in full.
-import { $, ask, bytes, clock, dayAndClock, make, report, route, save, size, text, whole } from './page.js';
+import { $, ask, bytes, dayAndClock, make, moment, report, route, save, size, text, whole } from './page.js';
 import { layOut } from './layout.js';
 import { mark } from './transactions.js';
 import { counted } from './view.js';
@@ -19,7 +19,7 @@ export function item(one) {
   if (one.key !== undefined) value.prepend(one.key ? make('b', 'key', shownKey(one)) : make('em', 'key', 'empty key'));
   value.prepend(...mark(one));
   const [count, unit] = bytes(one.bytes);
-  entry.append(offset, value, make('span', 'quiet', `${count} ${unit} · ${clock(one.at)}`));
+  entry.append(offset, value, make('span', 'quiet', `${one.isText ? '' : 'binary · '}${count} ${unit} · ${moment(one.at)}`));
   shown.set(entry, one);
   return entry;
 }

@@ -1,6 +1,6 @@
 // What the views of topics and groups are made of: URLs, elements, and requests that end with their view.
 // Strings become text nodes here, never markup.
-import { ask, clock, make, sentence, text, whole } from './page.js';
+import { ask, make, moment, sentence, text, whole } from './page.js';
 
 /** @typedef {Node | string} Content */
 /** @typedef {Record<string, string | number>} Parameters */
@@ -162,7 +162,7 @@ export function watch({ root, signal }, path, draw) {
     isGone ||= status >= 400 && status < 500;
     if (isGone) while (notice.nextSibling) notice.nextSibling.remove();
     notice.classList.toggle('before-stale', !data || Boolean(data.isStale));
-    if (!data) return text(notice, failure + (drawnAt && !isGone ? ` This view shows the state of ${clock(drawnAt)}.` : ''));
+    if (!data) return text(notice, failure + (drawnAt && !isGone ? ` This view shows the state of ${moment(drawnAt)}.` : ''));
     text(notice, data.isStale ? 'The cluster has no majority, so this view may be out of date.' : '');
     drawnAt = Date.now();
     draw(data);

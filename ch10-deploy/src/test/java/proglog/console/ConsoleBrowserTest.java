@@ -243,6 +243,30 @@ final class ConsoleBrowserTest {
     }
 
     @Test
+    void namesNoLeaderWhileNoNodeResponds() throws IOException {
+        ConsoleNode leader = cluster.leader();
+        open(cluster.follower());
+        browser.awaitText("#leader", leader.name() + " leads");
+        String green = browser.find("#leader").getCssValue("color");
+        List<ConsoleNode> all = cluster.nodes().toList();
+
+        all.forEach(cluster::kill);
+
+        browser.await(
+                "no claim of a leader",
+                () ->
+                        browser.text("#leader")
+                                .matches(".* led when last seen|The leader is unknown"));
+        assertThat(browser.find("#leader").getCssValue("color")).isNotEqualTo(green);
+        assertThat(browser.texts("#nodes .role")).allMatch(role -> role.matches("down|was .*"));
+        for (ConsoleNode node : all) {
+            cluster.start(node.name());
+        }
+        browser.awaitText("#leader", " leads");
+        browser.open("data:,"); // so that no failed request is left for the next test
+    }
+
+    @Test
     void canBeUsedByKeyboardAndRemembersLightOrDark() {
         ConsoleNode node = cluster.leader();
         open(node);
