@@ -182,6 +182,27 @@ tests:
                 After that, clients and other nodes reject new connections to this node. Replace the files: the
                 running server uses them within a second.
 
+  - name: a partition in which a group has never committed
+    interval: 1m
+    input_series:
+      - {series: 'proglog_consumer_lag{job="proglog", instance="a", proglog_log="orders", proglog_consumer="group:billing"}', values: '0x20'}
+      - {series: 'proglog_consumer_position{job="proglog", instance="a", proglog_log="orders", proglog_consumer="group:billing"}', values: '0+1x20'}
+      - {series: 'proglog_consumer_lag{job="proglog", instance="a", proglog_log="orders:1", proglog_consumer="group:billing"}', values: '500x20'}
+      - {series: 'proglog_consumer_position{job="proglog", instance="a", proglog_log="orders:1", proglog_consumer="group:billing"}', values: '-1x20'}
+      - {series: 'proglog_consumer_lag{job="proglog", instance="a", proglog_log="orders:2", proglog_consumer="group:billing"}', values: '0x20'}
+      - {series: 'proglog_consumer_position{job="proglog", instance="a", proglog_log="orders:2", proglog_consumer="group:billing"}', values: '-1x20'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ProglogConsumerStuck
+        exp_alerts:
+          - exp_labels: {severity: warning, job: proglog, proglog_consumer: "group:billing"}
+            exp_annotations:
+              runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/reference/alerts.md#proglogconsumerstuck
+              summary: 'partitions in which group:billing does not advance: 1, such as orders:1'
+              description: >-
+                This consumer lags and has committed no new offset. Check its application. If the consumer is
+                permanently gone, delete its position with `proglog positions --delete`, or a group with Kafka's tools.
+
   - name: named logs and their consumers
     interval: 1m
     input_series:

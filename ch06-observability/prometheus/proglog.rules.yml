@@ -333,7 +333,7 @@ groups:
             Consumers with read_committed wait for its end. `proglog topic describe` names it.
 
       # Each partition is judged alone, because a healthy group always waits in some partition. The windows bridge a
-      # change of the coordinator.
+      # change of the coordinator. A partition without a commit has the position -1.
       - record: log_consumer:proglog_stalled:8m
         expr: |
           max by (job, namespace, proglog_log, proglog_consumer) (last_over_time(proglog_consumer_position{job="proglog"}[1m]))

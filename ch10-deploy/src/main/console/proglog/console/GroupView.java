@@ -1,27 +1,16 @@
 package proglog.console;
 
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import proglog.OffsetRange;
 import proglog.logs.v1.GroupInfo;
-import proglog.logs.v1.LogInfo;
-import proglog.named.PartitionFigures;
+import proglog.named.GroupLag;
 
-/// A consumer group with its lag, as the page shows it. Immutable. A number that is not known is
-/// [TopicList#UNKNOWN].
+/// A consumer group with its lag, as the page shows it. Immutable. A number that is absent or not
+/// known is [TopicList#UNKNOWN].
 ///
-/// @param offsets one for each partition that is assigned or has a committed offset, sorted
+/// @param offsets one for each partition of the topics that the group reads, sorted
 record GroupView(Summary group, List<Member> members, List<Offset> offsets) {
-
-    private static final Comparator<GroupInfo.Partition> ORDER =
-            Comparator.comparing(GroupInfo.Partition::getTopic)
-                    .thenComparingInt(GroupInfo.Partition::getPartition);
 
     /// @param lag the sum over the partitions whose lag is known
     /// @param isPartial whether the end offset of a partition is not known
@@ -42,25 +31,13 @@ record GroupView(Summary group, List<Member> members, List<Offset> offsets) {
 
     /// `group` with the partitions of those `topics` that are `wanted`.
     static GroupView of(GroupInfo group, TopicList topics, Predicate<String> wanted) {
-        Map<GroupInfo.Partition, String> owners = new HashMap<>();
-        for (GroupInfo.Member member : group.getMembersList()) {
-            member.getAssignedList().forEach(partition -> owners.put(partition, member.getId()));
-        }
-        SortedMap<GroupInfo.Partition, Long> committed = new TreeMap<>(ORDER);
-        owners.keySet().forEach(partition -> committed.put(partition, TopicList.UNKNOWN));
-        group.getOffsetsList().forEach(one -> committed.put(one.getPartition(), one.getOffset()));
-        committed
-                .keySet()
-                .removeIf(one -> !topics.has(one.getTopic()) || !wanted.test(one.getTopic()));
-        List<Offset> offsets =
-                committed.entrySet().stream()
-                        .map(one ->
-                                offset(
-                                        one.getKey(),
-                                        one.getValue(),
-                                        owners.getOrDefault(one.getKey(), ""),
-                                        topics))
-                        .toList();
+        GroupLag lag =
+                GroupLag.of(
+                        group,
+                        topic ->
+                                wanted.test(topic)
+                                        ? topics.partitions().getOrDefault(topic, List.of())
+                                        : List.of());
         List<Member> members =
                 group.getMembersList().stream()
                         .map(one ->
@@ -71,37 +48,28 @@ record GroupView(Summary group, List<Member> members, List<Offset> offsets) {
                                         one.getInstanceId()))
                         .sorted(Comparator.comparing(Member::id))
                         .toList();
-        return new GroupView(summary(group, offsets), members, offsets);
+        return new GroupView(
+                summary(group, lag), members, lag.rows().stream().map(GroupView::offset).toList());
     }
 
-    private static Offset offset(
-            GroupInfo.Partition at, long committed, String member, TopicList topics) {
-        Optional<LogInfo> log = topics.partition(at.getTopic(), at.getPartition());
+    private static Offset offset(GroupLag.Row row) {
         return new Offset(
-                at.getTopic(),
-                at.getPartition(),
-                committed,
-                log.flatMap(PartitionFigures::leadersOffsets)
-                        .map(OffsetRange::next)
-                        .orElse(TopicList.UNKNOWN),
-                log.filter(_ -> committed >= 0)
-                        .flatMap(known -> PartitionFigures.lag(committed, known))
-                        .orElse(TopicList.UNKNOWN),
-                member);
+                row.topic(),
+                row.partition(),
+                row.position().orElse(TopicList.UNKNOWN),
+                row.end().orElse(TopicList.UNKNOWN),
+                row.lag().orElse(TopicList.UNKNOWN),
+                row.member().orElse(""));
     }
 
-    private static Summary summary(GroupInfo group, List<Offset> offsets) {
+    private static Summary summary(GroupInfo group, GroupLag lag) {
         return new Summary(
                 group.getName(),
                 group.getState(),
                 group.getMembersCount(),
-                offsets.stream().map(Offset::topic).distinct().toList(),
-                offsets.size(),
-                offsets.stream()
-                        .mapToLong(Offset::lag)
-                        .filter(lag -> lag >= 0)
-                        .reduce(Long::sum)
-                        .orElse(TopicList.UNKNOWN),
-                offsets.stream().anyMatch(one -> one.end() == TopicList.UNKNOWN));
+                lag.topics(),
+                lag.rows().size(),
+                lag.total().orElse(TopicList.UNKNOWN),
+                lag.isPartial());
     }
 }

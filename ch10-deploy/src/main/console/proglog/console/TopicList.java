@@ -163,12 +163,6 @@ record TopicList(
                 .toList();
     }
 
-    Optional<LogInfo> partition(String topic, int number) {
-        return Optional.of(logs(topic))
-                .filter(logs -> number < logs.size())
-                .map(logs -> logs.get(number));
-    }
-
     private List<LogInfo> logs(String topic) {
         return partitions.getOrDefault(topic, List.of());
     }

@@ -123,9 +123,9 @@ public enum Setting {
             "longest transaction.timeout.ms that a producer may ask for, from 1s to 12h"),
     OFFSETS_RETENTION(
             SettingType.TIME,
-            "7d",
-            "how long a consumer group without members and commits keeps its offsets, in whole"
-                    + " minutes; Kafka's offsets.retention.minutes"),
+            "0s",
+            "how long a consumer group keeps offsets that it does not use, in whole minutes;"
+                    + " Kafka's offsets.retention.minutes; 0s keeps them as long as their topic"),
     START_JOIN_ADDRS(
             SettingType.LIST, "", "addresses of nodes to join: host:port, or dns:///name:port"),
     BOOTSTRAP(

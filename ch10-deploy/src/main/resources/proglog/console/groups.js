@@ -123,7 +123,7 @@ export function groupView(view, name) {
     id: 'offsets',
     title: 'Lag by partition',
     filter: 'Filter by topic or client ID',
-    empty: 'The group has no assigned partitions and no committed offsets.',
+    empty: 'The group has no subscription and no committed offset in a topic that you may see.',
     columns: [
       topic,
       numbers('partition', 'partition', (one) => link(url(['topics', one.topic], { partition: one.partition }), String(one.partition))),

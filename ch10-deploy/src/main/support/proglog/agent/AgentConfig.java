@@ -35,7 +35,7 @@ import proglog.storage.SegmentedLogConfig;
 /// @param replaceAfter how long a node may be down before its replicas move; zero means never
 /// @param serviceAccount the directory of the pod's Kubernetes token, if any
 /// @param transactionMaxTimeout the longest timeout that a transactional producer may ask for
-/// @param offsetsRetention how long an idle consumer group keeps its offsets
+/// @param offsetsRetention how long an idle consumer group keeps its offsets; zero is no limit
 /// @param kafkaSettings the settings that have the names of a Kafka broker
 public record AgentConfig(
         NodeConfig node,

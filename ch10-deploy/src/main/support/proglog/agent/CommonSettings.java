@@ -53,13 +53,21 @@ final class CommonSettings {
                     values.put(
                             Setting.KAFKA_SSL_ENABLED_PROTOCOLS,
                             String.join(",", kafka.tls().protocols()));
-                    values.put(Setting.OFFSETS_RETENTION, time(config.offsetsRetention()));
                     values.put(Setting.KAFKA_AUTO_CREATE, kafka.autoCreatedPartitions());
                     values.put(
                             Setting.TRANSACTION_MAX_TIMEOUT, time(config.transactionMaxTimeout()));
                 });
         Map<String, String> texts = new HashMap<>();
         values.forEach((setting, value) -> texts.put(setting.key(), value.toString()));
+        // Not under the setting's own key: there a node of an earlier version reports its default
+        // of
+        // a week, which is no mistake of the operator.
+        if (config.kafka().isPresent()) {
+            long minutes = config.offsetsRetention().toMinutes();
+            texts.put(
+                    Setting.OFFSETS_RETENTION.key() + " in minutes",
+                    minutes == 0 ? "not set" : String.valueOf(minutes));
+        }
         return Map.copyOf(texts);
     }
 

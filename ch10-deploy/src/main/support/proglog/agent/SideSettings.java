@@ -96,11 +96,12 @@ final class SideSettings {
         Duration time = settings.time(Setting.OFFSETS_RETENTION);
         long minutes = time.toMinutes();
         settings.require(
-                minutes >= 1
+                minutes >= 0
                         && minutes <= Integer.MAX_VALUE
                         && time.equals(Duration.ofMinutes(minutes)),
                 Setting.OFFSETS_RETENTION,
-                "whole minutes from 1m to %sm, such as 45d".formatted(Integer.MAX_VALUE));
+                "whole minutes from 1m to %sm, such as 45d, or 0s for no limit"
+                        .formatted(Integer.MAX_VALUE));
         return time;
     }
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
@@ -14,10 +16,13 @@ import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitReque
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.Deadline;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
+import proglog.logs.v1.GroupInfo;
 import proglog.logs.v1.Retention;
 
 @Tag("seconds")
@@ -26,7 +31,8 @@ final class AbandonedGroupsTest {
     private static final int PARTITIONS = 4;
 
     @Test
-    @Tag("slow") // quick: GroupRoomTest and CoordinatorTest
+    @Tag("slow") // quick: GroupEvictionTest, GroupRoomTest and CoordinatorTest
+    @Timeout(value = 4, unit = TimeUnit.MINUTES) // a group is idle after a minute
     void lockOutNeitherAnOldGroupNorANewOne(@TempDir Path folder) throws Exception {
         try (TestAgents agents = TestAgents.in(folder)) {
             TestKafka kafka = new TestKafka(agents, List.of("a"));
@@ -38,13 +44,19 @@ final class AbandonedGroupsTest {
                 orders.append(Message.of("first"));
                 assertThat(read(kafka, "billing", 1)).containsExactly("first");
 
-                int groups = 0;
-                while (abandon(raw, "anonymous-" + groups).equals(Set.of(Errors.NONE))) {
-                    assertThat(++groups).isLessThan(4000);
+                Deadline deadline = Deadline.after(Duration.ofMinutes(3));
+                for (int group = 0; group < 3500; group++) { // more than their share holds
+                    Set<Errors> errors = abandon(raw, "anonymous-" + group);
+                    while (!errors.contains(Errors.NONE)) {
+                        assertThat(errors).containsExactly(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+                        assertThat(deadline.pause(Duration.ofMillis(200))).isTrue();
+                        errors = abandon(raw, "anonymous-" + group);
+                    }
                 }
-                assertThat(abandon(raw, "anonymous-" + groups))
-                        .containsExactly(Errors.INVALID_COMMIT_OFFSET_SIZE);
-                assertThat(abandon(raw, "anonymous-0")).containsExactly(Errors.NONE);
+                assertThat(root.logs().groups())
+                        .map(GroupInfo::getName)
+                        .contains("billing", "anonymous-3499")
+                        .doesNotContain("anonymous-0");
                 assertThat(abandon(raw, "nightly")).containsExactly(Errors.NONE);
 
                 orders.append(Message.of("second"));

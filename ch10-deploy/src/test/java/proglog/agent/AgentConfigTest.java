@@ -133,11 +133,11 @@ final class AgentConfigTest {
     }
 
     @Test
-    void offsetsAreKeptForWholeMinutesAndAWeekByDefault() throws IOException {
-        assertThat(config(Map.of()).offsetsRetention()).hasDays(7);
+    void offsetsAreKeptForWholeMinutesAndWithoutALimitByDefault() throws IOException {
+        assertThat(config(Map.of()).offsetsRetention()).isZero();
         assertThat(config(Map.of(Setting.OFFSETS_RETENTION, "44640m")).offsetsRetention())
                 .hasDays(31);
-        for (String wrong : List.of("0s", "90s", "2147483648m")) {
+        for (String wrong : List.of("30s", "90s", "2147483648m")) {
             assertThatThrownBy(() -> config(Map.of(Setting.OFFSETS_RETENTION, wrong)))
                     .hasMessageContainingAll("offsets-retention", "whole minutes from 1m");
         }

@@ -118,6 +118,15 @@ final class DifferingNodeTest {
                 .containsEntry("transaction-max-timeout", "15m");
     }
 
+    @Test
+    void theRetentionOfOffsetsCountsButIsNotComparedWithTheDefaultOfEarlierVersions() {
+        assertThat(common(Map.of(Setting.KAFKA_PORT, "9092", Setting.OFFSETS_RETENTION, "1h")))
+                .containsEntry("offsets-retention in minutes", "60");
+        assertThat(common(Map.of(Setting.KAFKA_PORT, "9092")))
+                .containsEntry("offsets-retention in minutes", "not set")
+                .doesNotContainKey("offsets-retention");
+    }
+
     private static Map<String, String> common(Map<Setting, String> flags) {
         return CommonSettings.of(AgentConfig.of(Configuration.withoutFile(flags, Map.of())));
     }

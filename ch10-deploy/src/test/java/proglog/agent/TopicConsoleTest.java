@@ -402,11 +402,11 @@ final class TopicConsoleTest {
             browser.reload();
 
             browser.awaitText("#members", "orders: 0–1");
-            assertThat(browser.texts("#view dd")).containsExactly("Stable", "1", "1", "2", "11");
+            assertThat(browser.texts("#view dd")).containsExactly("Stable", "1", "1", "2", "26");
             assertThat(browser.texts("#offsets td"))
                     .containsExactly(
                             "orders", "0", MARKUP, "4", "15", "11", "orders", "1", MARKUP, "–",
-                            "15", "–");
+                            "15", "15");
             browser.become(390, 844, true);
             assertThat(browser.run("return document.documentElement.scrollWidth")).isEqualTo(390L);
             assertThat(browser.complaints()).isEmpty();

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,8 +58,8 @@ final class GroupsCommandTest {
         assertThat(node.rows(0, command))
                 .containsExactly(
                         "group|state|members|lag|topics",
-                        "busy|Stable|1|2|t",
-                        "idle|Empty|0|2|t,u");
+                        "busy|Stable|1|3|t",
+                        "idle|Empty|0|3|t,u");
     }
 
     @Test
@@ -70,15 +69,29 @@ final class GroupsCommandTest {
     }
 
     @Test
+    void aGroupThatOnlySubscribesLagsByAllRecords() {
+        node.groups.add(
+                GroupInfo.newBuilder()
+                        .setName("new")
+                        .setState("Stable")
+                        .addSubscribed("t")
+                        .build());
+
+        assertThat(node.rows(0, "groups --log t:1"))
+                .contains("idle|Empty|0|1|t", "new|Stable|0|1|t");
+        assertThat(node.rows(0, "groups new")).contains("new|Stable|0|4|t");
+    }
+
+    @Test
     void describesPartitionsAndMembers() {
         assertThat(node.rows(0, "group describe busy"))
                 .containsExactly(
                         "group|state|members|lag|topics",
-                        "busy|Stable|1|2|t",
+                        "busy|Stable|1|3|t",
                         "",
                         "topic|partition|position|next|lag|member",
                         "t|0|1|3|2|m1",
-                        "t|1|-|1|-|m1",
+                        "t|1|-|1|1|m1",
                         "",
                         "member|client|instance|host|partitions",
                         "m1|app|-|/h|2");
@@ -90,7 +103,7 @@ final class GroupsCommandTest {
 
         assertThat(node.rows(0, "groups idle"))
                 .contains("idle|Empty|0|?|t,u")
-                .endsWith("t|0|2|3|1|-", "u|0|0|?|?|-");
+                .endsWith("t|0|2|3|1|-", "t|1|-|1|1|-", "u|0|0|?|?|-");
     }
 
     @Test
@@ -190,17 +203,26 @@ final class GroupsCommandTest {
 
     @Test
     void thePositionsOfGroupsAreListedByGroup() {
-        node.positions("t").putAll(Map.of("group:b", 1L, "plain", 2L));
-        node.positions("t:1").put("group:a", 1L);
         List<String> omissions = new ArrayList<>();
         try (Proglog cluster = node.connect()) {
             assertThat(GroupPositions.of(cluster, omissions::add)).isEmpty();
             node.add("kafka:groups").change("u", log -> log.setLeader(""));
 
             assertThat(Rows.of(GroupPositions.of(cluster, omissions::add).orElseThrow()::print))
-                    .containsExactly("group|log|position|lag", "a|t:1|1|0", "b|t|1|2");
+                    .containsExactly(
+                            "group|log|position|lag",
+                            "busy|t|1|2",
+                            "busy|t:1|-|1",
+                            "idle|t|2|1",
+                            "idle|t:1|-|1",
+                            "idle|u|0|?");
+
+            node.failures.put("ListGroups ", Status.FAILED_PRECONDITION);
+            assertThat(GroupPositions.of(cluster, omissions::add)).isEmpty();
             assertThat(omissions)
-                    .containsExactly("the groups' positions in 'u' are left out: it has no leader");
+                    .singleElement()
+                    .asString()
+                    .startsWith("consumer groups are left out");
         }
     }
 }

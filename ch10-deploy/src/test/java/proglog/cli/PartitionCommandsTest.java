@@ -208,8 +208,8 @@ final class PartitionCommandsTest {
 
             assertThat(lines("groups g"))
                     .contains(
-                            "g Stable 1 1 read",
-                            "read 0 - 2 - " + id,
+                            "g Stable 1 3 read",
+                            "read 0 - 2 2 " + id,
                             "read 1 1 2 1 " + id,
                             id + " till - 127.0.0.1 2");
             assertFails(reset + "first", 1, "has members");
@@ -226,7 +226,8 @@ final class PartitionCommandsTest {
         assertFails("groups g --delete", 1, "add --yes");
         assertFails("groups g --delete-offsets --yes", 2, "--topic or --log");
         lines("groups g --log read:1 --delete --yes");
-        assertThat(lines("group list")).endsWith("g Empty 0 2 read");
+        assertThat(lines("groups g")).endsWith("read 0 0 2 2 -", "read 1 - 2 2 -");
+        assertThat(lines("group list")).endsWith("g Empty 0 4 read");
         lines("group offset-delete g -t read --yes");
         assertThat(lines("group describe g")).endsWith("g Empty 0 - -");
         assertThat(lines("group delete g --yes"))

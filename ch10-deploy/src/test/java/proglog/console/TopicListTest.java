@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
@@ -45,13 +46,26 @@ final class TopicListTest {
                     false,
                     new TreeMap<>(
                             Map.of(
-                                    "t", List.of(FIRST, EMPTY, LEADERLESS),
-                                    "u", List.of(FIRST, SILENT))),
+                                    "t", named("t", FIRST, EMPTY, LEADERLESS),
+                                    "u", named("u", FIRST, SILENT))),
                     List.of());
     private final GroupInfo.Builder group = GroupInfo.newBuilder().setName("g").setState("Stable");
 
     private static GroupInfo.Partition.Builder partition(String topic, int number) {
-        return GroupInfo.Partition.newBuilder().setTopic(topic).setPartition(number);
+        return GroupInfo.Partition.newBuilder()
+                .setTopic(topic)
+                .setPartition(number)
+                .setLog(name(topic, number));
+    }
+
+    private static String name(String topic, int number) {
+        return number == 0 ? topic : topic + ":" + number;
+    }
+
+    private static List<LogInfo> named(String topic, LogInfo... partitions) {
+        return IntStream.range(0, partitions.length)
+                .mapToObj(i -> partitions[i].toBuilder().setName(name(topic, i)).build())
+                .toList();
     }
 
     @Test
@@ -87,7 +101,7 @@ final class TopicListTest {
     }
 
     @Test
-    void aGroupHasARowForEachPartitionThatItOwnsOrHasCommitted() {
+    void aGroupHasARowForEachPartitionOfTheTopicsThatItReads() {
         group.addMembersBuilder().setId("m2").setClientId("c").setHost("h").setInstanceId("i");
         group.addMembersBuilder().setId("m1").addAssigned(partition("t", 1));
         group.addOffsetsBuilder().setPartition(partition("t", 2)).setOffset(1);
@@ -106,18 +120,16 @@ final class TopicListTest {
         assertThat(view.offsets())
                 .containsExactly(
                         new GroupView.Offset("t", 0, 0, 10, 8, ""),
-                        new GroupView.Offset("t", 1, -1, 0, -1, "m1"),
+                        new GroupView.Offset("t", 1, -1, 0, 0, "m1"),
                         new GroupView.Offset("t", 2, 1, -1, -1, ""));
     }
 
     @Test
     void theLagOfAGroupIsPartialWhileAPartitionIsUnknown() {
         group.addOffsetsBuilder().setPartition(partition("u", 0)).setOffset(10);
-        group.addOffsetsBuilder().setPartition(partition("u", 1));
-        group.addOffsetsBuilder().setPartition(partition("u", 2));
 
         assertThat(GroupView.of(group.build(), topics, _ -> true).group())
-                .isEqualTo(new GroupView.Summary("g", "Stable", 0, List.of("u"), 3, 0, true));
+                .isEqualTo(new GroupView.Summary("g", "Stable", 0, List.of("u"), 2, 0, true));
     }
 
     @Test

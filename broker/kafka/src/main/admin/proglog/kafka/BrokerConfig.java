@@ -101,12 +101,7 @@ record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
                                 + " that it serves."),
                 setting("node.id", id, "The id of the node " + topics.self() + "."),
                 setting(PARTITIONS, partitions(topics, autoCreated), aboutGiven()),
-                setting(
-                        "offsets.retention.minutes",
-                        Math.toIntExact(topics.expiry().offsetsRetention().time().toMinutes()),
-                        DevAdvice.choose(
-                                "Set by the KAFKA_ variable of this name.",
-                                "Set by offsets-retention.")),
+                offsetsRetention(),
                 setting(
                         "offsets.topic.replication.factor",
                         replicas,
@@ -117,6 +112,19 @@ record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
                         DevAdvice.choose(
                                 "Set by the KAFKA_ variable of this name.",
                                 "Set by transaction-max-timeout.")));
+    }
+
+    // Kafka has no value for an unlimited retention, and tools expect a positive number.
+    private DescribeConfigsResourceResult offsetsRetention() {
+        int minutes = Math.toIntExact(topics.expiry().offsetsRetention().time().toMinutes());
+        String about =
+                DevAdvice.choose(
+                        "Set by the KAFKA_ variable of this name.", "Set by offsets-retention.");
+        String name = "offsets.retention.minutes";
+        return minutes > 0
+                ? setting(name, minutes, about)
+                : setting(name, Integer.MAX_VALUE, about + " Without that, no offset expires.")
+                        .setConfigSource(ConfigSource.DEFAULT_CONFIG.id());
     }
 
     private Stream<DescribeConfigsResourceResult> ofListeners() {

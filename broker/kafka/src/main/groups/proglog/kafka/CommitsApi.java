@@ -196,21 +196,19 @@ record CommitsApi(Topics topics, TopicIds ids, Coordinator coordinator) {
         if (growth > 0) {
             boolean isBulky = growth > 2 * BYTES_OF_A_COMMIT * change.getCommitsCount();
             int committer = change.getCommitsMap().values().iterator().next().getCommitter();
-            Errors error = Errors.INVALID_COMMIT_OFFSET_SIZE;
             led.room()
                     .requireOwn(
                             change.getName(),
                             stored.getSerializedSize() + growth,
                             isOfAMember,
-                            error);
+                            Errors.INVALID_COMMIT_OFFSET_SIZE);
             led.room()
                     .requireStored(
                             led.store(),
                             Holder.of(committer, change.getName()),
                             change.getName(),
                             growth,
-                            stored.getCommitsCount() > 0 && !isBulky ? Claim.RUNNING : Claim.NEW,
-                            error);
+                            stored.getCommitsCount() > 0 && !isBulky ? Claim.RUNNING : Claim.NEW);
         }
     }
 

@@ -33,13 +33,15 @@ import proglog.named.v1.LiveGroup;
 /// wait for that thread.
 ///
 /// Only active groups have a [ConsumerGroup] or an [EpochGroup], and a [Migration] turns one into
-/// the other. An idle group costs its stored bytes but no CPU time, until [GroupExpiry] deletes it.
+/// the other. An idle group costs its stored bytes but no CPU time. [GroupSweep] expires it, or
+/// [GroupEviction] evicts it.
 final class Coordinator implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(Coordinator.class);
     private static final Duration TICK = Duration.ofMillis(100);
     private static final long START_NANOS = System.nanoTime();
     private static final Duration SWEEP = Duration.ofMinutes(1);
+    private static final Duration EVICTION = Duration.ofSeconds(1);
 
     private final GroupSource source;
     private final BrokerSettings settings;
@@ -49,7 +51,7 @@ final class Coordinator implements AutoCloseable {
     private OptionalLong resignedNanos = OptionalLong.empty(); // guarded by this
     private Optional<EpochGroups> kept = Optional.empty(); // by resign; guarded by this
 
-    /// Creates a coordinator without threads, whose caller runs [#tick] and [#sweep()].
+    /// Creates a coordinator without threads, whose caller runs [#tick], [#sweep()] and [#evict].
     Coordinator(GroupSource source) {
         this(source, BrokerSettings.NONE);
     }
@@ -66,6 +68,9 @@ final class Coordinator implements AutoCloseable {
                 BackgroundThread::close);
         started.threads.add(
                 BackgroundThread.repeat("kafka-sweep", SWEEP, started::sweep),
+                BackgroundThread::close);
+        started.threads.add(
+                BackgroundThread.repeat("kafka-eviction", EVICTION, started::evict),
                 BackgroundThread::close);
         return started;
     }
@@ -262,6 +267,12 @@ final class Coordinator implements AutoCloseable {
             room.retain(name -> groups.containsKey(name) || epochGroups.inUse().containsKey(name));
         }
 
+        /// Whether no change of the group `name` is under way.
+        boolean isSettled(String name) {
+            CompletableFuture<?> latest = changing.get(name);
+            return latest == null || latest.isDone();
+        }
+
         /// Stores `change`, but a group that has changed since it was `seen` waits for the next
         /// sweep.
         Stream<CompletableFuture<?>> expire(Group seen, Group.Builder change) {
@@ -270,7 +281,7 @@ final class Coordinator implements AutoCloseable {
                 return Stream.of(change(change.clearGeneration().clearCommits()));
             }
             boolean isIdle =
-                    !changing.containsKey(name)
+                    isSettled(name)
                             && findEpochGroup(name)
                                     .map(EpochGroup::isUnused)
                                     .or(() -> find(name).map(ConsumerGroup::isUnused))
@@ -358,6 +369,13 @@ final class Coordinator implements AutoCloseable {
 
     void sweep() {
         new GroupSweep(this, source).run();
+    }
+
+    /// Evicts only for a request that has asked for room, so a cluster at rest loses nothing.
+    void evict() {
+        if (room.takeDemand()) {
+            new GroupEviction(this, source).run();
+        }
     }
 
     @Override

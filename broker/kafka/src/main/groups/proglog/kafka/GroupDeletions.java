@@ -64,7 +64,8 @@ record GroupDeletions(Coordinator coordinator) {
                         () -> deleter.accept(() -> {}));
     }
 
-    private boolean hasPending(String name) {
+    /// Whether an open transaction has offsets of the group `name`.
+    boolean hasPending(String name) {
         return coordinator
                 .transactions()
                 .filter(all -> !all.pendingOffsets(name).isEmpty())

@@ -46,17 +46,35 @@ final class GroupExpiry {
         return hasExpired.test(group) ? Optional.of(change.setIsDeleted(true)) : Optional.empty();
     }
 
-    /// The line of the server log for the expiry of `group`. It has the offsets, so that an
-    /// operator can commit them again.
+    /// The line of the server log for the expiry of `group`.
     static String describe(Group group, CatalogueState all) {
-        String expiry =
-                "the consumer group '%s' has expired, without a member or a commit since %s"
-                        .formatted(
-                                LogText.of(group.getName()),
-                                OffsetsRetention.lastUse(group).truncatedTo(ChronoUnit.SECONDS));
-        if (group.getCommitsCount() == 0) {
-            return expiry + "; it had no offsets";
-        }
+        return "the consumer group '%s' has expired, %s%s"
+                .formatted(LogText.of(group.getName()), idle(group, all), advice(group));
+    }
+
+    /// The same for the expiry of only the offsets that `part` of a group has.
+    static String describePart(Group part, CatalogueState all) {
+        return "offsets of the consumer group '%s' have expired, and are deleted: %s%s"
+                .formatted(LogText.of(part.getName()), offsets(part, all), advice(part));
+    }
+
+    /// The same for the eviction of `group`.
+    static String describeEviction(Group group, CatalogueState all) {
+        return "the consumer group '%s' is evicted, %s"
+                .formatted(LogText.of(group.getName()), idle(group, all));
+    }
+
+    private static String idle(Group group, CatalogueState all) {
+        return "without a member or a commit since %s; %s"
+                .formatted(
+                        OffsetsRetention.lastUse(group).truncatedTo(ChronoUnit.SECONDS),
+                        group.getCommitsCount() == 0
+                                ? "it had no offsets"
+                                : "its offsets are deleted: " + offsets(group, all));
+    }
+
+    // So that an operator can commit them again.
+    private static String offsets(Group group, CatalogueState all) {
         String offsets =
                 all.getLogsMap().values().stream()
                         .filter(partition -> group.containsCommits(partition.getId()))
@@ -71,8 +89,16 @@ final class GroupExpiry {
                         })
                         .collect(Collectors.joining(", "));
         int more = group.getCommitsCount() - SHOWN_OFFSETS;
-        return "%s; its offsets are deleted: %s%s; raise the setting offsets-retention to keep offsets longer"
-                .formatted(expiry, offsets, more > 0 ? " and %s more".formatted(more) : "");
+        return more > 0 ? "%s and %s more".formatted(offsets, more) : offsets;
+    }
+
+    private static String advice(Group group) {
+        if (group.getCommitsCount() == 0) {
+            return "";
+        }
+        return group.getCommitsMap().values().stream().anyMatch(one -> one.getRetentionMillis() > 0)
+                ? "; remove the retention time from the client's commits to keep offsets longer"
+                : "; raise the setting offsets-retention to keep offsets longer";
     }
 
     /// `change` with the time `millis` on all that it stores.

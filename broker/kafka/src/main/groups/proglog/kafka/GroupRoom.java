@@ -3,6 +3,7 @@ package proglog.kafka;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.VisibleText;
@@ -16,13 +17,14 @@ import proglog.named.v1.Roster;
 /// Shares the coordinator's memory among the principals of the groups. The lock of the
 /// [Coordinator] guards it.
 ///
-/// No commit is deleted before it expires, because nothing tells an abandoned group from one whose
-/// job runs once a week. So the [Holdings] only reject. Members and commits have separate limits:
-/// an abandoned group takes no room from members, and replacing a commit takes no room at all.
+/// The [Holdings] reject, with an error that clients retry, and [GroupEviction] frees stored
+/// groups. Members and commits have separate limits: an abandoned group takes no room from members,
+/// and replacing a commit takes no room at all.
 final class GroupRoom {
 
     private final Crowding crowding = new Crowding();
     private final Map<String, Holder> holders = new HashMap<>(); // of the groups in use
+    private final AtomicBoolean hasDemand = new AtomicBoolean();
 
     /// Counts the members of the group `name` for `principal`, one of whose consumers joins it.
     void joins(String name, String principal) {
@@ -89,7 +91,6 @@ final class GroupRoom {
                 isOfAMember,
                 Errors.GROUP_MAX_SIZE_REACHED);
         Holder holder = holder(led.store(), name);
-        Errors retried = Errors.COORDINATOR_LOAD_IN_PROGRESS;
         long all =
                 led.inUse().values().stream().mapToLong(ConsumerGroup::bytes).sum()
                         + led.epochGroups().bytes();
@@ -97,30 +98,36 @@ final class GroupRoom {
             Claim claim = isOfAMember || stored.getCommitsCount() > 0 ? Claim.RUNNING : Claim.NEW;
             reject(
                     holdingsOfMembers(led).obstacle(Limits.MEMBERS_BYTES, holder, bytes, claim),
-                    retried,
                     "the members of consumer groups, so a member of '%s' must wait until others"
                                     .formatted(VisibleText.line(name))
                             + " leave or their sessions end");
         }
         if (!isOfAMember && !led.store().groups().containsKey(name)) {
-            requireStored(led.store(), holder, name, 0, Claim.NEW, retried);
+            requireStored(led.store(), holder, name, 0, Claim.NEW);
         }
     }
 
-    /// Fails with `error` unless the group `name` of `holder` may store `growth` more bytes.
-    void requireStored(
-            GroupStore store, Holder holder, String name, long growth, Claim claim, Errors error) {
+    /// Lets the request wait unless the group `name` of `holder` may store `growth` more bytes.
+    void requireStored(GroupStore store, Holder holder, String name, long growth, Claim claim) {
+        hasDemand.set(true);
         reject(
                 store.holdings().obstacle(Limits.GROUPS_BYTES, holder, growth, claim),
-                error,
-                ("consumer groups, so '%s' cannot grow until others expire: reuse a group.id, or"
-                                + " delete abandoned groups with kafka-consumer-groups --delete")
+                ("consumer groups, so '%s' must wait until others have been idle for a minute and"
+                                + " are evicted: reuse a group.id, or delete abandoned groups")
                         .formatted(VisibleText.line(name)));
     }
 
-    private void reject(Optional<String> obstacle, Errors error, String rest) {
+    /// Whether a request has asked for room among the stored groups since the last call. It needs
+    /// no lock.
+    boolean takeDemand() {
+        return hasDemand.getAndSet(false);
+    }
+
+    private void reject(Optional<String> obstacle, String rest) {
         if (obstacle.isPresent()) {
-            throw crowding.rejection(error, obstacle.get() + " of the memory for " + rest);
+            throw crowding.rejection(
+                    Errors.COORDINATOR_LOAD_IN_PROGRESS,
+                    obstacle.get() + " of the memory for " + rest);
         }
     }
 

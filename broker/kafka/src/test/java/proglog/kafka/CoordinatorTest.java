@@ -44,7 +44,7 @@ final class CoordinatorTest {
     private final CatalogueState.Builder catalogue =
             CatalogueState.newBuilder().putLogs("orders", ORDERS);
     private Runnable onRefresh = () -> {};
-    private OffsetsRetention retention = OffsetsRetention.DEFAULT;
+    private OffsetsRetention retention = new OffsetsRetention(Duration.ofDays(7));
     private final Coordinator coordinator =
             new Coordinator(
                     new GroupSource(
@@ -269,6 +269,10 @@ final class CoordinatorTest {
         assertThat(group().state()).isEqualTo(ConsumerGroup.State.COMPLETING);
     }
 
+    private Group stored(String name) {
+        return coordinator.with(led -> led.stored(name));
+    }
+
     private void storeCommit(String group, long partitionId, long millis) {
         store(
                 Group.newBuilder()
@@ -294,6 +298,42 @@ final class CoordinatorTest {
     }
 
     @Test
+    void byDefaultAnIdleGroupKeepsItsOffsetsUntilTheirTopicIsDeleted() {
+        retention = OffsetsRetention.DEFAULT;
+        storeCommit("yearly", 7, 1);
+        log.commitAtOnce();
+
+        coordinator.sweep();
+        assertThat(stored("yearly").getCommitsMap()).containsOnlyKeys(7L);
+
+        catalogue.clearLogs();
+        coordinator.sweep();
+        coordinator.sweep();
+        assertThat(log.store().groups()).containsOnlyKeys(GROUP);
+    }
+
+    @Test
+    void aRunningGroupLosesOnlyTheOldOffsetsOfTopicsToWhichItDoesNotSubscribe() {
+        catalogue.putLogs("former", LogState.newBuilder().setName("former").setId(8).build());
+        catalogue.putLogs("recent", LogState.newBuilder().setName("recent").setId(9).build());
+        storeCommit(GROUP, 7, 1);
+        storeCommit(GROUP, 8, 1);
+        storeCommit(GROUP, 9, System.currentTimeMillis());
+        log.commitAtOnce();
+
+        try (LoggedLines server = LoggedLines.of(GroupRemoval.class.getName())) {
+            coordinator.sweep();
+
+            assertThat(stored(GROUP).getCommitsMap()).containsOnlyKeys(7L, 9L);
+            assertThat(server.lines())
+                    .containsOnlyOnce(
+                            "INFO offsets of the consumer group 'billing' have expired, and are"
+                                + " deleted: former at 0; raise the setting offsets-retention to"
+                                + " keep offsets longer");
+        }
+    }
+
+    @Test
     void keepsOffsetsAsLongAsTheSettingSaysAndLogsTheirExpiry() {
         Instant used = Instant.now().minus(Duration.ofDays(31)).truncatedTo(ChronoUnit.SECONDS);
         Commit commit = Commit.newBuilder().setOffset(42).setMillis(used.toEpochMilli()).build();
@@ -303,7 +343,7 @@ final class CoordinatorTest {
         coordinator.sweep();
         assertThat(log.store().groups()).containsKey("monthly");
 
-        try (LoggedLines server = LoggedLines.of(GroupSweep.class.getName())) {
+        try (LoggedLines server = LoggedLines.of(GroupRemoval.class.getName())) {
             retention = new OffsetsRetention(Duration.ofDays(30));
             coordinator.sweep();
 

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import proglog.named.OffsetsRetention;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Commit;
@@ -16,14 +18,39 @@ final class GroupExpiryTest {
 
     private static final long DAY = Duration.ofDays(1).toMillis();
     private static final Commit COMMIT = Commit.newBuilder().setOffset(5).build();
+    private static final CatalogueState ALL = CatalogueState.getDefaultInstance();
 
-    private static Optional<Group.Builder> due(Group group, long millis) {
-        return GroupExpiry.due(
-                group,
-                Set.of(1L),
-                one ->
-                        OffsetsRetention.DEFAULT.hasExpired(
-                                one, CatalogueState.getDefaultInstance(), millis));
+    private OffsetsRetention retention = new OffsetsRetention(Duration.ofDays(7));
+
+    private Optional<Group.Builder> due(Group group, long millis) {
+        return GroupExpiry.due(group, Set.of(1L), one -> retention.hasExpired(one, ALL, millis));
+    }
+
+    @Test
+    void byDefaultOnlyAGroupWithoutOffsetsExpires() {
+        retention = OffsetsRetention.DEFAULT;
+        Group.Builder left = Group.newBuilder().setGeneration(Generation.getDefaultInstance());
+
+        assertThat(due(GroupExpiry.dated(left, DAY), DAY + 599_999)).isEmpty();
+        assertThat(due(GroupExpiry.dated(left, DAY), DAY + 600_000)).isPresent();
+        assertThat(due(GroupExpiry.dated(left.putCommits(1, COMMIT), DAY), 100_000 * DAY))
+                .isEmpty();
+    }
+
+    @Test
+    void eachOffsetHasItsOwnAgeButOnlyAnEmptyGroupsGenerationCounts() {
+        Group group =
+                Group.newBuilder()
+                        .setGeneration(Generation.newBuilder().setMillis(2 * DAY))
+                        .putCommits(1, COMMIT.toBuilder().setMillis(DAY).build())
+                        .putCommits(2, COMMIT.toBuilder().setMillis(5 * DAY).build())
+                        .build();
+
+        assertThat(retention.expired(group, true, ALL, 8 * DAY)).containsExactly(1L);
+        assertThat(retention.expired(group, false, ALL, 9 * DAY - 1)).isEmpty();
+        assertThat(retention.expired(group, false, ALL, 9 * DAY)).containsExactly(1L);
+        assertThat(retention.hasExpired(group, ALL, 12 * DAY - 1)).isFalse();
+        assertThat(retention.hasExpired(group, ALL, 12 * DAY)).isTrue();
     }
 
     @Test
@@ -44,13 +71,15 @@ final class GroupExpiryTest {
                 .isTrue();
     }
 
-    @Test
-    void keepsAGroupLongerIfACommitAsksForThat() {
-        Commit kept = COMMIT.toBuilder().setRetentionMillis(30 * DAY).build();
+    @ParameterizedTest
+    @CsvSource({"7, 30", "7, 1", "0, 1"})
+    void theRetentionOfACommitReplacesTheSetting(int settingDays, int askedDays) {
+        retention = new OffsetsRetention(Duration.ofDays(settingDays));
+        Commit kept = COMMIT.toBuilder().setRetentionMillis(askedDays * DAY).build();
         Group group = GroupExpiry.dated(Group.newBuilder().putCommits(1, kept), DAY);
 
-        assertThat(due(group, 31 * DAY - 1)).isEmpty();
-        assertThat(due(group, 31 * DAY)).isPresent();
+        assertThat(due(group, DAY + askedDays * DAY - 1)).isEmpty();
+        assertThat(due(group, DAY + askedDays * DAY)).isPresent();
     }
 
     @Test

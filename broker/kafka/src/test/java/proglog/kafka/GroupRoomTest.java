@@ -45,12 +45,11 @@ final class GroupRoomTest {
     }
 
     private boolean commit(String principal, String name, Claim claim) {
-        Errors error = Errors.INVALID_COMMIT_OFFSET_SIZE;
         Holder holder = Holder.of(principal, name);
         return isAdmitted(
-                error,
+                Errors.COORDINATOR_LOAD_IN_PROGRESS,
                 () -> {
-                    new GroupRoom().requireStored(store, holder, name, MIB.size(), claim, error);
+                    new GroupRoom().requireStored(store, holder, name, MIB.size(), claim);
                     Commit commit = Commit.newBuilder().setCommitter(holder.key()).build();
                     Group.Builder group = Group.newBuilder().setName(name).putCommits(7, commit);
                     group.getGenerationBuilder().addMembersBuilder().setSubscription(MIB);

@@ -14,6 +14,9 @@ public final class PartitionFigures {
     /// Orders the names of partitions by topic and index.
     public static final Comparator<String> ORDER = PartitionNames.ORDER;
 
+    /// Stands for the position of a consumer that has none, as in Kafka. Its lag is all records.
+    public static final long NO_POSITION = -1;
+
     private PartitionFigures() {}
 
     /// The offsets of `partition`. Empty if no replica has reported them, and its size is then

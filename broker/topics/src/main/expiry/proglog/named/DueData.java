@@ -210,6 +210,15 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
         return dated.build();
     }
 
+    private static String describe(Group group, OffsetsRetention retention) {
+        String name = LogText.of(group.getName());
+        return group.getCommitsMap().values().stream().anyMatch(one -> one.getRetentionMillis() > 0)
+                ? "group %s: offsets that its client has committed with a retention time; to keep them, start a consumer of the group"
+                        .formatted(name)
+                : "group %s: its offsets, unused for more than %s; to keep them, start a consumer of the group, or raise offsets-retention on all nodes"
+                        .formatted(name, TimeText.of(retention.time()));
+    }
+
     private List<String> ofGroups(LogState partition, OffsetsRetention retention)
             throws IOException {
         if (!hasFiles(partition)) {
@@ -224,18 +233,11 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
                         .all()
                         .filter(group -> group.getCommitsCount() > 0)
                         .map(group -> dated(group, state.groups().rosters().hasMembers(group)))
-                        .filter(group -> retention.hasExpired(group, clock, millis))
+                        .filter(group -> !retention.expired(group, false, clock, millis).isEmpty())
                         .sorted(Comparator.comparing(Group::getName))
                         .toList();
         List<String> lines = new ArrayList<>();
-        due.stream()
-                .limit(SHOWN_GROUPS)
-                .forEach(group ->
-                        lines.add(
-                                "group %s: its offsets, unused for more than %s; to keep them, start a consumer of the group, or raise offsets-retention on all nodes"
-                                        .formatted(
-                                                LogText.of(group.getName()),
-                                                TimeText.of(retention.time()))));
+        due.stream().limit(SHOWN_GROUPS).forEach(group -> lines.add(describe(group, retention)));
         if (due.size() > SHOWN_GROUPS) {
             lines.add("the offsets of %s more groups".formatted(due.size() - SHOWN_GROUPS));
         }

@@ -37,7 +37,7 @@ public final class Expiry {
         return offsetsRetention;
     }
 
-    /// Sets that time. Call this before Kafka's port opens.
+    /// Sets that time; zero is no limit. Call this before Kafka's port opens.
     public void retainOffsets(Duration time) {
         offsetsRetention = new OffsetsRetention(time);
     }

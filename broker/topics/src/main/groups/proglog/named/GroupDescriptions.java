@@ -3,6 +3,7 @@ package proglog.named;
 import com.google.protobuf.ByteString;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,8 +21,8 @@ import proglog.named.v1.LogState;
 import proglog.named.v1.Member;
 import proglog.named.v1.RosterMember;
 
-/// Describes consumer groups, with their assignments and committed offsets in some partitions.
-/// Immutable.
+/// Describes consumer groups, with their subscriptions, assignments and committed offsets in some
+/// partitions. Immutable.
 final class GroupDescriptions {
 
     private final Map<Long, LogState> byId = new HashMap<>();
@@ -68,7 +69,36 @@ final class GroupDescriptions {
                 .map(partition -> offset(partition, group.getCommitsOrThrow(partition.getId())))
                 .filter(offset -> offset.getOffset() >= 0)
                 .forEach(info::addOffsets);
-        return info.build();
+        return info.addAllSubscribed(subscribed(live)).build();
+    }
+
+    private List<String> subscribed(LiveGroup live) {
+        Generation generation = live.getGroup().getGeneration();
+        Set<String> topics = new TreeSet<>();
+        if (generation.getProtocolType().equals(GroupStore.CONSUMER)) {
+            generation.getMembersList().forEach(member -> topics.addAll(subscribed(member)));
+        }
+        for (RosterMember member : live.getRoster().getMembersList()) {
+            topics.addAll(member.getTopicsList());
+            topics.addAll(member.getMatchedList());
+        }
+        return topics.stream().filter(names::contains).toList();
+    }
+
+    // Every version of a consumer's subscription begins like this:
+    //   version:int16  topics:int32  { length:int16  name }
+    private static List<String> subscribed(Member member) {
+        ByteBuffer in = member.getSubscription().asReadOnlyByteBuffer();
+        List<String> topics = new ArrayList<>();
+        try {
+            var _ = in.getShort();
+            for (int count = in.getInt(); count > 0; count--) {
+                topics.add(ByteString.copyFrom(in, in.getShort()).toStringUtf8());
+            }
+        } catch (BufferUnderflowException | IndexOutOfBoundsException _) {
+            return List.of(); // a client has written these bytes
+        }
+        return List.copyOf(topics);
     }
 
     private static GroupInfo.Offset offset(LogState partition, Commit commit) {

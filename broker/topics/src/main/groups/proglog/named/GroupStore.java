@@ -8,11 +8,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.Collection;
+import java.time.Instant;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,8 +51,6 @@ public final class GroupStore {
 
     static final String STABLE = "Stable";
     static final String CONSUMER = "consumer";
-    private static final Comparator<Map.Entry<String, Long>> BY_POSITION =
-            Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey());
     private static final int PAGE_BYTES = 256 << 10;
 
     private final Consensus<?> raft;
@@ -105,6 +102,16 @@ public final class GroupStore {
     /// The used fraction of the fullest share of `limit` that the largest committer has.
     public double usage(long limit, Share ofCommitter, Share ofFamily) {
         return holdings().usage(limit, ofCommitter, ofFamily);
+    }
+
+    /// Whether the stored `group` has members, in either protocol.
+    public boolean hasMembers(Group group) {
+        return state.rosters.hasMembers(group);
+    }
+
+    /// The groups to evict for `limit`, the longest idle first. None was used after `lastUse`.
+    public List<String> surplus(long limit, Instant lastUse) {
+        return new IdleGroups(state).surplus(limit, lastUse);
     }
 
     /// Replicates `change` as [Consensus#propose] does.
@@ -173,6 +180,13 @@ public final class GroupStore {
         return page.setHasMore(names.hasNext()).build();
     }
 
+    /// All groups with their present members, each decoded when the stream reaches it.
+    Stream<LiveGroup> described() {
+        Map<String, LiveGroup> live = inUse.get();
+        return Sets.union(live.keySet(), state.groups.keySet()).stream()
+                .map(name -> described(name, live));
+    }
+
     private LiveGroup described(String name, Map<String, LiveGroup> live) {
         Group.Builder group =
                 groups().getOrDefault(name, Group.getDefaultInstance()).toBuilder().setName(name);
@@ -204,31 +218,6 @@ public final class GroupStore {
                     }
                 });
         return positions;
-    }
-
-    /// The `most` lowest positions in each of `partitions`, by its id. This decodes each group
-    /// once, and not once for each of its partitions.
-    Map<Long, Map<String, Long>> lowestPositions(Collection<LogState> partitions, int most) {
-        Map<Long, LogState> byId = new HashMap<>();
-        partitions.forEach(partition -> byId.put(partition.getId(), partition));
-        Map<Long, Map<String, Long>> all = new HashMap<>();
-        groups().forEach((name, group) -> {
-            String consumer = PREFIX + name;
-            group.getCommitsMap()
-                    .forEach((id, commit) -> {
-                        LogState partition = byId.get(id);
-                        if (partition != null && commit.getOffset() >= 0) {
-                            Map<String, Long> lowest =
-                                    all.computeIfAbsent(id, _ -> new TreeMap<>());
-                            lowest.put(consumer, History.of(partition).current(commit).getOffset());
-                            if (lowest.size() > most) {
-                                lowest.remove(
-                                        Collections.max(lowest.entrySet(), BY_POSITION).getKey());
-                            }
-                        }
-                    });
-        });
-        return all;
     }
 
     /// Sets the position of a group that has no members, if this node leads.
@@ -315,6 +304,10 @@ public final class GroupStore {
             return rosters;
         }
 
+        Holdings holdings() {
+            return holdings;
+        }
+
         private void store(Group change) {
             Optional<Group> before =
                     Optional.ofNullable(groups.get(change.getName())).map(State::decode);
@@ -350,7 +343,7 @@ public final class GroupStore {
         }
 
         // The committer in the partition with the lowest id, or else who has last joined.
-        private static Holder holder(Group group) {
+        static Holder holder(Group group) {
             int key =
                     group.getCommitsMap().entrySet().stream()
                             .min(Map.Entry.comparingByKey())
@@ -363,7 +356,7 @@ public final class GroupStore {
             return group.map(one -> one.getCommitsMap().keySet()).orElse(Set.of());
         }
 
-        private static long bytes(Group group) {
+        static long bytes(Group group) {
             return BYTES_OF_A_GROUP
                     + (long) group.getName().length()
                     + group.getSerializedSize()

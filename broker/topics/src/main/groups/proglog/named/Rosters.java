@@ -59,6 +59,11 @@ final class Rosters {
         return Optional.ofNullable(byName.get(name)).map(Stored::decode);
     }
 
+    /// About how much memory the roster of the group `name` takes.
+    long bytes(String name) {
+        return Optional.ofNullable(byName.get(name)).map(Stored::bytes).orElse(0L);
+    }
+
     /// Whether `group` has members, in either protocol.
     boolean hasMembers(Group group) {
         return group.getGeneration().getMembersCount() > 0

@@ -10,13 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import proglog.CommitLogException;
 import proglog.OffsetRange;
 import proglog.VisibleText;
 import proglog.consensus.ReplicatedLog;
-import proglog.logs.v1.LogInfo;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.LogState;
@@ -176,14 +174,11 @@ final class PartitionMetrics {
         }
         boolean showsAll = !areMany(routes);
         List<?> cluster = PartitionActivity.cluster(node.reports());
-        Map<Long, Map<String, Long>> groups =
-                topics.ledGroups()
-                        .map(store -> store.lowestPositions(partitions, MAX_CONSUMERS))
-                        .orElse(Map.of());
+        Optional<LaggingGroups> groups = topics.ledGroups().map(store -> lagging(store, all));
         Idle idle = new Idle();
         for (LogState partition : partitions) {
             boolean isShown = measure(partition, cluster, showsAll, idle);
-            measureGroups(partition, groups.getOrDefault(partition.getId(), Map.of()), isShown);
+            groups.ifPresent(lagging -> measureGroups(partition.getName(), lagging, isShown));
         }
         if (!showsAll) {
             leading.record(idle.leading, IDLE);
@@ -216,12 +211,22 @@ final class PartitionMetrics {
     }
 
     // The coordinator may have no replica of the partition, so this uses the reports.
-    private void measureGroups(LogState partition, Map<String, Long> positions, boolean isShown) {
-        if (positions.isEmpty()) {
-            return;
+    private LaggingGroups lagging(GroupStore store, CatalogueState all) {
+        NodeStatuses reports = routes.node().reports();
+        var groups =
+                new LaggingGroups(
+                        all.getLogsMap(),
+                        one -> reports.replicas(one).figures().setName(one.getName()).build(),
+                        MAX_CONSUMERS);
+        store.described().forEach(groups::add);
+        return groups;
+    }
+
+    private void measureGroups(String partition, LaggingGroups groups, boolean isShown) {
+        for (LaggingGroups.Entry one : groups.in(partition)) {
+            String consumer = GroupStore.PREFIX + one.group();
+            record(partition, consumer, one.position(), one.row().lag(), isShown);
         }
-        LogInfo figures = routes.node().reports().replicas(partition).figures().build();
-        record(partition.getName(), positions, at -> PartitionFigures.lag(at, figures), isShown);
     }
 
     // Returns whether the partition has all its series.
@@ -297,11 +302,13 @@ final class PartitionMetrics {
         try {
             Map<String, Long> positions = log.positions().applied();
             OffsetRange held = log.offsets();
-            record(
-                    name,
-                    positions,
-                    at -> Optional.of(PartitionFigures.lag(at, held, committedEnd)),
-                    isShown);
+            positions.entrySet().stream()
+                    .sorted(Map.Entry.comparingByValue())
+                    .limit(MAX_CONSUMERS)
+                    .forEach(one -> {
+                        long records = PartitionFigures.lag(one.getValue(), held, committedEnd);
+                        record(name, one.getKey(), one.getValue(), Optional.of(records), isShown);
+                    });
         } catch (CommitLogException _) {
             // the replica is closed
         }
@@ -309,21 +316,13 @@ final class PartitionMetrics {
 
     // Of a partition that is not shown, only the consumers that lag.
     private void record(
-            String partition,
-            Map<String, Long> positions,
-            LongFunction<Optional<Long>> lagAt,
-            boolean isShown) {
-        positions.entrySet().stream()
-                .filter(one -> isShown || lagAt.apply(one.getValue()).orElse(0L) > 0)
-                .sorted(Map.Entry.comparingByValue())
-                .limit(MAX_CONSUMERS)
-                .forEach(one -> {
-                    // A client has chosen the name, and the page may be read in a terminal.
-                    Attributes consumer =
-                            Attributes.of(
-                                    PARTITION, partition, CONSUMER, VisibleText.line(one.getKey()));
-                    position.record(one.getValue(), consumer);
-                    lagAt.apply(one.getValue()).ifPresent(known -> lag.record(known, consumer));
-                });
+            String partition, String name, long at, Optional<Long> records, boolean isShown) {
+        if (isShown || records.orElse(0L) > 0) {
+            // A client has chosen the name, and the page may be read in a terminal.
+            Attributes consumer =
+                    Attributes.of(PARTITION, partition, CONSUMER, VisibleText.line(name));
+            position.record(at, consumer);
+            records.ifPresent(known -> lag.record(known, consumer));
+        }
     }
 }

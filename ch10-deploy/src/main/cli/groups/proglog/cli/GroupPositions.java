@@ -1,18 +1,15 @@
 package proglog.cli;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import proglog.grpc.NotPermittedException;
-import proglog.loadbalance.ConsumerOffsets;
-import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Proglog;
+import proglog.logs.v1.GroupInfo;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
-import proglog.named.PartitionFigures;
+import proglog.named.GroupLag;
 
 /// The positions of Kafka's consumer groups in all logs.
 final class GroupPositions {
@@ -23,34 +20,33 @@ final class GroupPositions {
 
     /// Those that the client may see, by group; empty if there are none.
     ///
-    /// @param omission is told about logs whose positions are left out
+    /// @param omission is told if the groups are left out
     static Optional<Table> of(Proglog cluster, Consumer<String> omission) {
+        List<LogInfo> logs = logs(cluster);
+        GroupTables tables = new GroupTables(logs);
         List<List<String>> rows = new ArrayList<>();
-        for (var found :
-                FanOut.CALLS.map(logs(cluster), log -> Map.entry(log, positions(cluster, log)))) {
-            LogInfo log = found.getKey();
-            if (log.getLeader().isEmpty()) {
-                omission.accept(
-                        "the groups' positions in '%s' are left out: it has no leader"
-                                .formatted(log.getName()));
-                continue;
+        for (GroupInfo group : logs.isEmpty() ? List.<GroupInfo>of() : groups(cluster, omission)) {
+            for (GroupLag.Row row : tables.lag(group).rows()) {
+                rows.add(
+                        List.of(
+                                group.getName(),
+                                row.log().getName(),
+                                GroupTables.text(row.position(), "-"),
+                                GroupTables.text(row.lag(), "?")));
             }
-            found.getValue()
-                    .forEach((name, position) -> {
-                        if (name.startsWith(PREFIX)) {
-                            long lag = PartitionFigures.lag(position, log).orElseThrow();
-                            rows.add(
-                                    List.of(
-                                            name.substring(PREFIX.length()),
-                                            log.getName(),
-                                            String.valueOf(position),
-                                            String.valueOf(lag)));
-                        }
-                    });
         }
         Table table = new Table("group", "log", "position", "lag");
-        rows.stream().sorted(Comparator.comparing(List::getFirst)).forEach(table::add);
+        rows.forEach(table::add);
         return Optional.of(table).filter(_ -> !rows.isEmpty());
+    }
+
+    private static List<GroupInfo> groups(Proglog cluster, Consumer<String> omission) {
+        try {
+            return cluster.logs().groups();
+        } catch (IllegalStateException failure) { // no majority, or an earlier version
+            omission.accept("consumer groups are left out: " + failure.getMessage());
+            return List.of();
+        }
     }
 
     private static List<LogInfo> logs(Proglog cluster) {
@@ -64,16 +60,6 @@ final class GroupPositions {
         } catch (IllegalStateException
                 | NotPermittedException _) { // a server of an earlier version
             return List.of();
-        }
-    }
-
-    private static Map<String, Long> positions(Proglog cluster, LogInfo log) {
-        try {
-            return log.getLeader().isEmpty()
-                    ? Map.of()
-                    : new ConsumerOffsets(cluster.log(log.getName()).envelopes().channel()).all();
-        } catch (NotPermittedException | IllegalArgumentException _) { // or it is deleted by now
-            return Map.of();
         }
     }
 }

@@ -1,27 +1,32 @@
 package proglog.cli;
 
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import proglog.logs.v1.GroupInfo;
 import proglog.logs.v1.LogInfo;
+import proglog.named.GroupLag;
 import proglog.named.PartitionFigures;
+import proglog.named.Topics;
 
 /// Shows Kafka's consumer groups with their lag in some logs. A dash stands for what is absent, and
 /// a question mark for what is unknown because a partition has no leader. Immutable.
 final class GroupTables {
 
-    private final Map<String, LogInfo> logs = new HashMap<>();
+    private final Map<String, List<LogInfo>> byTopic;
 
     GroupTables(List<LogInfo> shown) {
-        shown.forEach(log -> logs.put(log.getName(), log));
+        byTopic =
+                shown.stream()
+                        .sorted(Comparator.comparing(LogInfo::getName, PartitionFigures.ORDER))
+                        .collect(Collectors.groupingBy(log -> Topics.ofLog(log.getName())));
+    }
+
+    GroupLag lag(GroupInfo group) {
+        return GroupLag.of(group, topic -> byTopic.getOrDefault(topic, List.of()));
     }
 
     /// The committed offsets of `group`, by log.
@@ -32,27 +37,22 @@ final class GroupTables {
                                 one -> one.getPartition().getLog(), GroupInfo.Offset::getOffset));
     }
 
-    /// Whether `group` has an offset or an assignment in one of the logs.
+    /// Whether `group` reads the topic of one of the logs.
     boolean isReadBy(GroupInfo group) {
-        return !partitions(group).isEmpty();
+        return !lag(group).rows().isEmpty();
     }
 
     Table summary(List<GroupInfo> groups) {
         Table table = new Table("group", "state", "members", "lag", "topics");
         for (GroupInfo group : groups) {
-            List<GroupInfo.Partition> read = partitions(group);
-            String topics =
-                    read.stream()
-                            .map(GroupInfo.Partition::getTopic)
-                            .distinct()
-                            .collect(Collectors.joining(","));
+            GroupLag lag = lag(group);
             table.add(
                     List.of(
                             group.getName(),
                             group.getState(),
                             String.valueOf(group.getMembersCount()),
-                            lag(read, committed(group)),
-                            orDash(topics)));
+                            lag.isPartial() ? "?" : text(lag.total(), "-"),
+                            orDash(String.join(",", lag.topics()))));
         }
         return table;
     }
@@ -70,23 +70,16 @@ final class GroupTables {
     }
 
     private Table offsets(GroupInfo group) {
-        Map<String, Long> committed = committed(group);
-        Map<String, String> owners = new HashMap<>();
-        for (GroupInfo.Member member : group.getMembersList()) {
-            member.getAssignedList().forEach(one -> owners.put(one.getLog(), member.getId()));
-        }
         Table table = new Table("topic", "partition", "position", "next", "lag", "member");
-        for (GroupInfo.Partition one : partitions(group)) {
+        for (GroupLag.Row row : lag(group).rows()) {
             table.add(
                     List.of(
-                            one.getTopic(),
-                            String.valueOf(one.getPartition()),
-                            Objects.toString(committed.get(one.getLog()), "-"),
-                            log(one).flatMap(PartitionFigures::leadersOffsets)
-                                    .map(there -> String.valueOf(there.next()))
-                                    .orElse("?"),
-                            lag(List.of(one), committed),
-                            owners.getOrDefault(one.getLog(), "-")));
+                            row.topic(),
+                            String.valueOf(row.partition()),
+                            text(row.position(), "-"),
+                            text(row.end(), "?"),
+                            text(row.lag(), "?"),
+                            row.member().orElse("-")));
         }
         return table;
     }
@@ -105,39 +98,8 @@ final class GroupTables {
         return table;
     }
 
-    private List<GroupInfo.Partition> partitions(GroupInfo group) {
-        return Stream.concat(
-                        group.getOffsetsList().stream().map(GroupInfo.Offset::getPartition),
-                        group.getMembersList().stream()
-                                .flatMap(member -> member.getAssignedList().stream()))
-                .filter(one -> logs.containsKey(one.getLog()))
-                .distinct()
-                .sorted(
-                        Comparator.comparing(GroupInfo.Partition::getTopic)
-                                .thenComparingInt(GroupInfo.Partition::getPartition))
-                .toList();
-    }
-
-    private Optional<LogInfo> log(GroupInfo.Partition partition) {
-        return Optional.ofNullable(logs.get(partition.getLog()));
-    }
-
-    private String lag(List<GroupInfo.Partition> partitions, Map<String, Long> committed) {
-        List<Optional<Long>> lags = new ArrayList<>();
-        for (GroupInfo.Partition partition : partitions) {
-            Long position = committed.get(partition.getLog());
-            if (position != null) {
-                lags.add(log(partition).flatMap(log -> PartitionFigures.lag(position, log)));
-            }
-        }
-        if (lags.contains(Optional.<Long>empty())) {
-            return "?";
-        }
-        return lags.stream()
-                .flatMap(Optional::stream)
-                .reduce(Long::sum)
-                .map(Object::toString)
-                .orElse("-");
+    static String text(Optional<Long> number, String absent) {
+        return number.map(String::valueOf).orElse(absent);
     }
 
     private static String orDash(String text) {
