@@ -62,11 +62,6 @@ spec:
                   fieldPath: metadata.name
             - name: PROGLOG_CONFIG_FILE
               value: /etc/proglog/config/$(POD_NAME).yaml
-            # Not in the settings file, where an earlier image would reject them.
-            - name: PROGLOG_ADMIN_TOKEN_FILE
-              value: /etc/proglog/tokens/console-token
-            - name: PROGLOG_METRICS_TOKEN_FILE
-              value: /etc/proglog/tokens/metrics-token
             {{- if not .Values.podZones }}
             # Kubernetes 1.35 copies this label from the machine to the pod. Without the label, the node has no zone.
             - name: PROGLOG_ZONE
@@ -78,6 +73,11 @@ spec:
             - name: PROGLOG_SERVICE_ACCOUNT_DIR
               value: /etc/proglog/account
             {{- end }}
+            # Not in the settings file, where an earlier image would reject them.
+            - name: PROGLOG_ADMIN_TOKEN_FILE
+              value: /etc/proglog/tokens/console-token
+            - name: PROGLOG_METRICS_TOKEN_FILE
+              value: /etc/proglog/tokens/metrics-token
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}

@@ -128,6 +128,9 @@ final class ChartTest {
 
         assertThat(config(ChartValues.DEFAULT.in(scratch.resolve("default")).render()).toString())
                 .doesNotContain("admin-open", "admin-trust-local");
+        assertThat(template(objects).at("/spec/containers/0/env").findValuesAsString("name"))
+                .contains(
+                        Setting.ADMIN_TOKEN_FILE.variable(), Setting.METRICS_TOKEN_FILE.variable());
         assertThat(scrape.path("scheme").asString()).isEqualTo("https");
         assertThat(Yaml.words(scrape.at("/authorization/credentials")))
                 .isEqualTo(Map.of("name", ChartReferences.name(tokens), "key", "metrics-token"));

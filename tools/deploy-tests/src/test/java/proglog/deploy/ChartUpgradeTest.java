@@ -21,9 +21,11 @@ final class ChartUpgradeTest {
     /// bootstrap again.
     @Test
     void anInstallationSaysNothingThatAnUpgradeDoesNot() {
-        List<ObjectNode> installed = Chart.in(scratch.resolve("a")).render();
+        String tokens = "tokensSecretName: tokens"; // without a cluster, the chart's are random
+        List<ObjectNode> installed = Chart.in(scratch.resolve("a")).with(tokens).render();
 
-        assertThat(Chart.in(scratch.resolve("b")).asUpgrade().render()).isEqualTo(installed);
+        assertThat(Chart.in(scratch.resolve("b")).with(tokens).asUpgrade().render())
+                .isEqualTo(installed);
     }
 
     @Test

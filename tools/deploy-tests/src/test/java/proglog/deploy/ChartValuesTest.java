@@ -86,6 +86,8 @@ final class ChartValuesTest {
                                 .filter(setting -> setting != Setting.KAFKA_PROTOCOL_MAP)
                                 .filter(setting -> setting != Setting.ZONE)
                                 .filter(setting -> setting != Setting.SERVICE_ACCOUNT_DIR)
+                                .filter(setting -> setting != Setting.ADMIN_TOKEN_FILE)
+                                .filter(setting -> setting != Setting.METRICS_TOKEN_FILE)
                                 .map(Setting::key)
                                 .toList());
     }

@@ -49,7 +49,22 @@ final class Schema {
 
     record Relabeling(String targetLabel, String replacement) {}
 
-    record Endpoint(String port, String path, String interval, List<Relabeling> relabelings) {}
+    record SecretKey(String name, String key) {}
+
+    record Authorization(SecretKey credentials) {}
+
+    record InSecret(SecretKey secret) {}
+
+    record Tls(String serverName, InSecret ca) {}
+
+    record Endpoint(
+            String port,
+            String path,
+            String scheme,
+            Authorization authorization,
+            Tls tlsConfig,
+            String interval,
+            List<Relabeling> relabelings) {}
 
     record ServiceMonitor(String apiVersion, String kind, Metadata metadata, Monitored spec) {}
 
