@@ -29,7 +29,7 @@ final class DownCommand extends LocalCommand {
             names = "--delete",
             description =
                     "Also delete the records, the certificates and the server logs. Files that"
-                        + " Proglog has not made stay.")
+                            + " Proglog has not made stay.")
     private boolean deletes;
 
     DownCommand(CommandContext context) {
