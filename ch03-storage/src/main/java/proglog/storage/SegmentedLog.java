@@ -60,16 +60,11 @@ public final class SegmentedLog implements CommitLog {
         this.lock = lock;
         this.segments = loaded.segments();
         this.mark = new HighWaterMark(segments.offsets().next());
-        this.roller =
-                new Roller(
-                        disk,
-                        directory,
-                        config,
-                        segments,
-                        new RetentionClock(clock, loaded.lastTime()),
-                        listener);
+        RetentionClock ages = RetentionClock.of(clock, config, loaded);
+        this.roller = new Roller(disk, directory, config, segments, ages, listener);
         this.state = new WriteState(mark, segments, listener);
-        this.writer = new LogWriter(config, clock, roller, loaded, mark, state);
+        this.writer =
+                new LogWriter(config, ages.forAppends(config, clock), roller, loaded, mark, state);
         this.truncation = new Truncation(disk, directory, config, segments);
         this.commits = new GroupCommit(writer);
         this.intervalSync =
@@ -91,7 +86,8 @@ public final class SegmentedLog implements CommitLog {
         return open(directory, config, InstantSource.system());
     }
 
-    /// Opens or creates the log, and takes append times from `clock`.
+    /// Opens or creates the log, and takes append times from `clock`. Retention trusts a jump of
+    /// that clock only after an hour, unless it is an [ExpiryClock].
     public static SegmentedLog open(
             Path directory, SegmentedLogConfig config, InstantSource clock) {
         return open(directory, config, clock, StorageListener.NONE);

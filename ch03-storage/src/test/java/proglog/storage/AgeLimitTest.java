@@ -104,6 +104,7 @@ final class AgeLimitTest {
     }
 
     private SegmentedLog open(SegmentedLogConfig config) {
-        return SegmentedLog.open(disk, directory, config, clock, StorageListener.NONE);
+        return SegmentedLog.open(
+                disk, directory, config, (ExpiryClock) clock::instant, StorageListener.NONE);
     }
 }

@@ -61,6 +61,10 @@ final class RetentionClockTest {
         RetentionClock judge = new RetentionClock(clock, begin.plus(YEARS), nanos::get);
         clock.advance(WEEK);
         clock.advance(Duration.ofMinutes(1));
+        assertThat(judge.isOlder(begin.plus(YEARS), WEEK, () -> begin)).isFalse();
+
+        nanos.addAndGet(SteadyTime.TRIAL.toNanos());
+        clock.advance(SteadyTime.TRIAL);
 
         assertThat(judge.isOlder(begin.plus(YEARS), WEEK, () -> begin)).isTrue();
         assertThat(judge.isOlder(begin.plus(YEARS), WEEK, clock::instant)).isFalse();
@@ -88,13 +92,14 @@ final class RetentionClockTest {
                 log.forgetOld();
 
                 assertThat(log.offsets()).isEqualTo(new OffsetRange(0, 8 + ahead));
-
-                for (Path store : LogFixture.files(fresh, ".store")) {
-                    Files.setLastModifiedTime(store, FileTime.from(clock.instant()));
-                }
-                clock.advance(WEEK);
-                clock.advance(Duration.ofMinutes(6));
-                log.forgetOld();
+            }
+            for (Path store : LogFixture.files(fresh, ".store")) {
+                Files.setLastModifiedTime(store, FileTime.from(clock.instant()));
+            }
+            clock.advance(WEEK);
+            clock.advance(Duration.ofMinutes(6));
+            try (SegmentedLog log =
+                    SegmentedLog.open(fresh, config, (ExpiryClock) clock::instant)) {
                 assertThat(log.segments()).as("not for ten years").hasSize(1);
             }
         }
@@ -109,10 +114,36 @@ final class RetentionClockTest {
         try (SegmentedLog log = SegmentedLog.open(directory, config, clock)) {
             LogFixture.append(log, "a", "b", "c", "d", "e");
         }
-        clock.advance(YEARS);
+        clock.advance(WEEK.plusDays(1));
 
         try (SegmentedLog log = SegmentedLog.open(directory, config, clock)) {
             assertThat(log.offsets().first()).isZero();
         }
+    }
+
+    @Test
+    void keepsRecordsThatWereAppendedWhileTheClockWasBehind(@TempDir Path directory) {
+        SegmentedLogConfig config =
+                SegmentedLogConfig.defaults()
+                        .withSegments(100_000, 2 * Index.ENTRY_BYTES)
+                        .withRetention(Long.MAX_VALUE, WEEK);
+        try (SegmentedLog log = SegmentedLog.open(directory, config, clock)) {
+            clock.advance(Duration.ofDays(-8));
+            LogFixture.append(log, "a", "b", "c", "d", "e");
+            clock.advance(Duration.ofDays(8));
+
+            log.expire();
+
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(0, 5));
+            assertThat(log.read(0).appendedAt()).isAfterOrEqualTo(begin);
+        }
+    }
+
+    @Test
+    void ignoresTheFilesTimeForARecordThatTheClusterHasOnlyJustDated() {
+        ExpiryClock cluster = () -> begin;
+        RetentionClock judge = new RetentionClock(cluster, Instant.EPOCH);
+
+        assertThat(judge.isOlder(begin.plusSeconds(1), WEEK, () -> begin.minus(YEARS))).isFalse();
     }
 }

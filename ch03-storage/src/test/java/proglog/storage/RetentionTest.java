@@ -217,6 +217,7 @@ final class RetentionTest {
     }
 
     private SegmentedLog open(SegmentedLogConfig config) {
-        return SegmentedLog.open(disk, directory, config, clock, StorageListener.NONE);
+        return SegmentedLog.open(
+                disk, directory, config, (ExpiryClock) clock::instant, StorageListener.NONE);
     }
 }

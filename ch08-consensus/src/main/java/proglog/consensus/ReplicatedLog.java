@@ -105,7 +105,8 @@ public final class ReplicatedLog implements CommitLog {
                                 config.self().name(),
                                 forwarding::log);
         try {
-            return join(engine, network, config, traces, forwarding, records);
+            ReplicatedLogConfig timed = ExtendedEngine.configOf(engine, config);
+            return join(engine, network, timed, traces, forwarding, records);
         } catch (IOException | RuntimeException e) {
             records.close();
             throw e;

@@ -24,6 +24,13 @@ record ExtendedEngine(Engine engine, LogExtension extension) implements Engine {
                 : new RaftLogReader();
     }
 
+    /// `config` with the clock of the extension of `engine`, if it has one.
+    static ReplicatedLogConfig configOf(Engine engine, ReplicatedLogConfig config) {
+        return engine instanceof ExtendedEngine extended
+                ? config.withClock(extended.extension.clock(config.clock()))
+                : config;
+    }
+
     @Override
     @SuppressWarnings("unchecked") // the result of a log's command is a range
     public <R> Consensus<R> start(StateMachine<R> machine) throws IOException {

@@ -2,6 +2,7 @@ package proglog.consensus;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,11 @@ public interface LogExtension {
     /// deterministic, because only the leader's checks depend on it.
     default Duration ageLimit(Duration age, long endMillis) {
         return age;
+    }
+
+    /// The clock that dates the log's records, where the log is configured with `own`.
+    default InstantSource clock(InstantSource own) {
+        return own;
     }
 
     /// The sections of a snapshot, by kind. Empty ones are not stored.

@@ -3,6 +3,8 @@ package proglog.consensus;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,6 +27,7 @@ import proglog.grpc.Parts;
 import proglog.observability.StorageMetrics;
 import proglog.observability.Telemetry;
 import proglog.security.MutualTls;
+import proglog.storage.RetentionClock;
 
 /// A node of a cluster, without the servers for clients: its log, its connections to the other
 /// nodes, and its membership. Thread-safe.
@@ -197,6 +200,7 @@ public final class ReplicatedNode implements AutoCloseable {
                 around.apply(engine),
                 network,
                 ReplicatedLogConfig.of(config.self(), consensus.directory())
+                        .withClock(new RetentionClock(InstantSource.system(), Instant.EPOCH))
                         .withTelemetry(telemetry));
     }
 

@@ -5,6 +5,7 @@ import io.opentelemetry.api.metrics.Meter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -65,18 +66,19 @@ public final class Agent implements AutoCloseable {
     /// Starts the node that `settings` describe, and whose console shows them. Fails as
     /// [#start(AgentConfig)] does, and with a [ConfigurationException] for an invalid setting.
     public static Agent start(Configuration settings) throws IOException {
-        return start(AgentConfig.of(settings), settings.shown());
+        return start(AgentConfig.of(settings), settings.shown(), InstantSource.system());
     }
 
     /// Starts a node. If that fails, closes what was started already; the message gives the reason
     /// in one line.
     public static Agent start(AgentConfig config) throws IOException {
-        return start(config, List.of());
+        return start(config, List.of(), InstantSource.system());
     }
 
-    private static Agent start(AgentConfig config, List<SettingView> settings) throws IOException {
+    static Agent start(AgentConfig config, List<SettingView> settings, InstantSource clock)
+            throws IOException {
         Parts parts = new Parts();
-        NamedLogs logs = new NamedLogs(config.zone(), config.replaceAfter());
+        NamedLogs logs = new NamedLogs(config.zone(), config.replaceAfter(), clock);
         Runnable openReplicas = logs.holdReplicas();
         try {
             Agent agent = start(config, settings, logs, parts);

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -44,6 +46,7 @@ final class TestAgents implements AutoCloseable {
     private final TestCertificates certificates;
     private final Map<String, Map<Setting, String>> known = new TreeMap<>();
     private final Map<String, Agent> running = new TreeMap<>();
+    private final Map<String, Duration> clockErrors = new ConcurrentHashMap<>();
     private final HttpClient client = HttpClient.newHttpClient();
     private long sequence;
 
@@ -112,9 +115,18 @@ final class TestAgents implements AutoCloseable {
 
     /// Starts or restarts a node, without waiting for a leader.
     Agent launch(String name) throws IOException {
-        Agent agent = Agent.start(config(name));
+        Agent agent =
+                Agent.start(
+                        config(name),
+                        List.of(),
+                        () -> Instant.now().plus(clockErrors.getOrDefault(name, Duration.ZERO)));
         running.put(name, agent);
         return agent;
+    }
+
+    /// Sets by how much the clock of a node is ahead, or behind if `error` is negative.
+    void setClock(String name, Duration error) {
+        clockErrors.put(name, error);
     }
 
     /// Starts three nodes, and waits until all are ready.

@@ -241,7 +241,7 @@ final class Coordinator implements AutoCloseable {
         /// Stores `change` after all earlier ones.
         CompletableFuture<?> change(Group.Builder change) {
             CompletableFuture<?> done =
-                    store.change(number, GroupExpiry.dated(change, System.currentTimeMillis()));
+                    store.change(number, GroupExpiry.dated(change, store.clock().millis()));
             changing.put(change.getName(), done);
             if (change.getIsDeleted()) {
                 groups.remove(change.getName());

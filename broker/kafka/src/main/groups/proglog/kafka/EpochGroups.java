@@ -108,7 +108,7 @@ final class EpochGroups {
             return store.change(
                     term,
                     change.toBuilder()
-                            .setMillis(System.currentTimeMillis())
+                            .setMillis(store.clock().millis())
                             .setHolder(room.holder(store, change.getName()).key())
                             .build());
         } catch (CommitLogException failure) {

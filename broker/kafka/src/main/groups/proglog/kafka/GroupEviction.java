@@ -27,7 +27,7 @@ record GroupEviction(Coordinator coordinator, GroupSource source) {
 
     private void evict() {
         GroupStore store = coordinator.with(Coordinator.Term::store);
-        Instant lastUse = Instant.now().minus(IDLE);
+        Instant lastUse = store.clock().reached().minus(IDLE);
         List<String> surplus = store.surplus(Limits.GROUPS_BYTES, lastUse);
         int evicted = 0;
         for (int from = 0; from < surplus.size(); from += GroupRemoval.AT_ONCE) {

@@ -66,7 +66,7 @@ record GroupSweep(Coordinator coordinator, GroupSource source) {
                         .collect(
                                 Collectors.toMap(
                                         LogState::getId, one -> Topics.ofLog(one.getName())));
-        long millis = System.currentTimeMillis();
+        long millis = store.clock().reached().toEpochMilli();
         Due due = new Due(new HashMap<>(), new HashMap<>(), topics);
         for (Group group : seen) {
             GroupExpiry.due(group, topics.keySet(), one -> retention.hasExpired(one, all, millis))

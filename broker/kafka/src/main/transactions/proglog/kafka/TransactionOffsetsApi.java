@@ -95,7 +95,7 @@ record TransactionOffsetsApi(
                                             commit.toBuilder()
                                                     .setLogEpoch(epochs.applyAsInt(id))
                                                     .build()));
-                    return GroupExpiry.dated(change, System.currentTimeMillis());
+                    return GroupExpiry.dated(change, led.store().clock().millis());
                 });
         var _ =
                 topics.transactions()

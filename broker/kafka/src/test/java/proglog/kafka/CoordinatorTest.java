@@ -356,6 +356,24 @@ final class CoordinatorTest {
     }
 
     @Test
+    void offsetsAreDatedAndExpireByTheClustersClock() {
+        Duration week = Duration.ofDays(7);
+        storeCommit("idle", 7, System.currentTimeMillis());
+        log.commitAtOnce();
+
+        log.setClock(Duration.ZERO, week.plusDays(1));
+        coordinator.sweep();
+        assertThat(log.store().groups()).containsKey("idle");
+
+        log.setClock(week.plusDays(1), Duration.ZERO);
+        Group.Builder late =
+                Group.newBuilder().setName("late").putCommits(7, Commit.getDefaultInstance());
+        var _ = coordinator.with(led -> led.change(late));
+        coordinator.sweep();
+        assertThat(log.store().groups()).containsKey("late").doesNotContainKey("idle");
+    }
+
+    @Test
     void offsetsDoNotAgeInABackupOrExpireDuringTheHold() {
         long now = System.currentTimeMillis();
         long day = Duration.ofDays(1).toMillis();

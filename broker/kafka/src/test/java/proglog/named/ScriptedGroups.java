@@ -1,6 +1,8 @@
 package proglog.named;
 
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +11,7 @@ import proglog.Bytes;
 import proglog.LogUnavailableException;
 import proglog.consensus.Consensus;
 import proglog.consensus.Leadership;
+import proglog.storage.ExpiryClock;
 
 /// A [GroupStore] without Raft: the test decides who leads and when changes commit. It is in this
 /// package because only partitions may create a store. For one thread only.
@@ -20,6 +23,20 @@ public final class ScriptedGroups {
     private final List<Proposal> pending = new ArrayList<>();
     private boolean commitsAtOnce;
     private Leadership leadership = new Leadership(1, Optional.empty(), true);
+    private Duration clusterAhead = Duration.ZERO;
+    private Duration clockError = Duration.ZERO;
+    private final ExpiryClock clock =
+            new ExpiryClock() {
+                @Override
+                public Instant instant() {
+                    return reached().plus(clockError);
+                }
+
+                @Override
+                public Instant reached() {
+                    return Instant.now().plus(clusterAhead);
+                }
+            };
     private final GroupStore store =
             new GroupStore(
                     (Consensus<?>)
@@ -27,7 +44,8 @@ public final class ScriptedGroups {
                                     Consensus.class.getClassLoader(),
                                     new Class<?>[] {Consensus.class},
                                     (_, method, arguments) -> call(method.getName(), arguments)),
-                    state);
+                    state,
+                    clock);
 
     private Object call(String method, Object[] arguments) {
         return switch (method) {
@@ -42,6 +60,12 @@ public final class ScriptedGroups {
             }
             default -> throw new UnsupportedOperationException(method);
         };
+    }
+
+    /// The time that is reached is `ahead` of the system's, and the time to store `doubt` more.
+    public void setClock(Duration ahead, Duration doubt) {
+        clusterAhead = ahead;
+        clockError = doubt;
     }
 
     public GroupStore store() {

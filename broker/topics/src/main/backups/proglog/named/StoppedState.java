@@ -3,6 +3,7 @@ package proglog.named;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Instant;
 import proglog.Bytes;
 import proglog.OffsetRange;
 import proglog.consensus.ConsensusConfig;
@@ -19,7 +20,7 @@ final class StoppedState {
     /// The catalogue in the default log with the configuration `node`.
     static CatalogueState catalogue(ConsensusConfig node) throws IOException {
         Catalogue catalogue = new Catalogue(() -> {});
-        replay(node, new DefaultLogState(catalogue, new DiskAdmission()));
+        replay(node, new DefaultLogState(catalogue, new DiskAdmission(), Instant::now));
         return catalogue.state();
     }
 

@@ -8,7 +8,7 @@ import proglog.named.v1.AgeClockState.Pause;
 import proglog.named.v1.CatalogueState;
 
 /// Turns an age limit into the one that is in force. Whatever deletes by age asks [#limit], and
-/// then compares with the system's clock as usual. Immutable.
+/// then compares with the time that the cluster has reached, which is `now` here. Immutable.
 ///
 /// ```text
 ///   last append in the backup      first start         a day later, or the release
@@ -40,12 +40,17 @@ record AgeClock(AgeClockState state) {
     }
 
     /// The same for an age that is measured up to the time `end`, such as that of the last append.
+    /// What lies beyond `now` does not count: a clock that was ahead may have dated that append.
     Duration limit(Duration age, long end, long now) {
         if (age.compareTo(CENTURY) >= 0) {
             return age;
         }
         if (isHeld(now)) {
             return CENTURY;
+        }
+        if (end > now) {
+            Duration longer = limit(age, now).plusMillis(end - now);
+            return longer.compareTo(CENTURY) < 0 ? longer : CENTURY;
         }
         Duration limit = age;
         for (int i = state.getPausesCount() - 1; i >= 0; i--) {

@@ -2,6 +2,7 @@ package proglog.named;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -12,10 +13,13 @@ import proglog.OffsetRange;
 import proglog.consensus.Consensus;
 import proglog.consensus.LogExtension;
 import proglog.consensus.StateMachine;
+import proglog.consensus.jraft.JRaftGroups;
 import proglog.consensus.positions.PositionCommand;
+import proglog.storage.ExpiryClock;
 
 /// What the default log replicates beside its records: the [Catalogue]. Thread-safe.
-record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogExtension {
+record DefaultLogState(Catalogue catalogue, DiskAdmission disk, ExpiryClock clock)
+        implements LogExtension {
 
     @Override
     public boolean owns(byte kind) {
@@ -35,6 +39,12 @@ record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogEx
     @Override
     public void started(Consensus<?> engine) {
         disk.started(engine);
+        JRaftGroups.useClock(engine, clock);
+    }
+
+    @Override
+    public InstantSource clock(InstantSource own) {
+        return clock;
     }
 
     // A change of the catalogue always passes: it may be the one that frees the disk. So does the
@@ -54,7 +64,7 @@ record DefaultLogState(Catalogue catalogue, DiskAdmission disk) implements LogEx
 
     @Override
     public Duration ageLimit(Duration age, long endMillis) {
-        return catalogue.ageClock().limit(age, endMillis, System.currentTimeMillis());
+        return catalogue.ageClock().limit(age, endMillis, clock.reached().toEpochMilli());
     }
 
     @Override

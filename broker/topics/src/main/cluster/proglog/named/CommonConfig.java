@@ -61,6 +61,10 @@ final class CommonConfig {
         }
     }
 
+    long firstStartMillis() {
+        return firstStartMillis;
+    }
+
     Map<String, String> values() {
         Map<String, String> values = new TreeMap<>();
         sources.forEach(source -> values.putAll(source.get()));

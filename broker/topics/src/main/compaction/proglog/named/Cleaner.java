@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +24,7 @@ import proglog.consensus.CommandLog;
 import proglog.consensus.StoredEntry;
 import proglog.consensus.jraft.LogCleaning;
 import proglog.storage.DurableFiles;
+import proglog.storage.ExpiryClock;
 import proglog.storage.RetentionClock;
 import proglog.storage.SealedStore;
 
@@ -58,7 +58,7 @@ final class Cleaner {
     private final LogCleaning engine;
     private final CommandLog log;
     private final Path scratch;
-    private final InstantSource clock;
+    private final ExpiryClock clock;
     private final CompactedRetention retention;
     private final int slots;
     private final Lock stepping = new ReentrantLock();
@@ -84,7 +84,7 @@ final class Cleaner {
     }
 
     /// The cleaner of the started replica in `directory`, with a table of so many `slots`.
-    Cleaner(String name, ReplicaState state, Path directory, InstantSource clock, int slots)
+    Cleaner(String name, ReplicaState state, Path directory, ExpiryClock clock, int slots)
             throws IOException {
         this.name = name;
         this.state = state;
@@ -149,7 +149,7 @@ final class Cleaner {
     private boolean step(CleanupPolicy policy, Optional<CompactedPart> part, Runnable pace)
             throws IOException {
         List<?> seen = seen(policy);
-        Instant began = clock.instant();
+        Instant began = clock.reached();
         OffsetRange visible = state.records().offsets();
         long cleanEnd = part.map(one -> one.offsets().next()).orElse(0L);
         long retained = part.isPresent() ? retention.check(policy, part.get()) : 0;
@@ -229,7 +229,7 @@ final class Cleaner {
 
     private Duration age(Dirty first) {
         return Collections.max(
-                List.of(Duration.between(first.time(), clock.instant()), first.watched()));
+                List.of(Duration.between(first.time(), clock.reached()), first.watched()));
     }
 
     // Readers see no trimmed record even before the cut.
@@ -242,9 +242,8 @@ final class Cleaner {
     }
 
     private long expiredMillis(CleanupPolicy policy) {
-        boolean hasClockJumped = !retention.isOlder(clock.instant().minusSeconds(1), Duration.ZERO);
-        return policy.compacts() && !hasClockJumped
-                ? Math.max(0, clock.millis() - policy.tombstoneAge().toMillis())
+        return policy.compacts()
+                ? Math.max(0, clock.reached().toEpochMilli() - policy.tombstoneAge().toMillis())
                 : 0;
     }
 
@@ -283,7 +282,7 @@ final class Cleaner {
             return log.nextOffset();
         }
         return Math.max(
-                state.records().offsetAt(clock.instant().minus(policy.minLag())),
+                state.records().offsetAt(clock.reached().minus(policy.minLag())),
                 dirty.watched().compareTo(policy.minLag()) >= 0 ? dirty.seenEnd() : 0);
     }
 

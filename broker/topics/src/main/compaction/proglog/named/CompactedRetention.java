@@ -69,7 +69,7 @@ final class CompactedRetention {
                 : first;
     }
 
-    boolean isOlder(Instant time, Duration age) {
+    private boolean isOlder(Instant time, Duration age) {
         return clock.isOlder(time, age, () -> time);
     }
 

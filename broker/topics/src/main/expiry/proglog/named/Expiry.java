@@ -11,6 +11,7 @@ import proglog.consensus.ConsensusConfig;
 import proglog.consensus.jraft.JRaftGroups;
 import proglog.security.Authorizer;
 import proglog.storage.SegmentedLogConfig;
+import proglog.storage.SteadyTime;
 
 /// A running node's part in deletion by age. It starts the [AgeClock] after a restore, gives the
 /// default log its age limit, and knows how long groups keep their offsets. Thread-safe; one thread
@@ -25,6 +26,7 @@ public final class Expiry {
     private final ReplicaContext node;
     private volatile OffsetsRetention offsetsRetention = OffsetsRetention.DEFAULT;
     private Duration defaultLogAge = Duration.ZERO; // that its engine has got; by tick
+    private long lastReached; // by tick
     private Optional<Instant> loggedHold = Optional.empty(); // by tick
 
     Expiry(Routes routes) {
@@ -54,13 +56,28 @@ public final class Expiry {
             return;
         }
         AgeClock clock = node.catalogue().ageClock();
-        long now = System.currentTimeMillis();
-        limitDefaultLog(clock.limit(node.config().retainAge(), now));
+        long now = node.clock().millis();
+        long reached = node.clock().reached().toEpochMilli();
+        limitDefaultLog(clock.limit(node.config().retainAge(), reached));
+        wakeAfterJump(reached);
         if (clock.isStopped()) {
             var _ = ExpiryService.edit(node, one -> one.started(now), Deadline.never());
         } else {
             log(clock.heldUntil(now));
         }
+    }
+
+    // The alarms of quiescent replicas follow the monotonic clock.
+    private void wakeAfterJump(long reached) {
+        if (lastReached > 0 && reached - lastReached > SteadyTime.TOLERANCE.toMillis()) {
+            for (Replica replica : routes.reconciler().replicas()) {
+                CleanupPolicy policy = replica.replicated().policy();
+                if (policy.isLimited() || policy.compacts()) {
+                    replica.wake();
+                }
+            }
+        }
+        lastReached = reached;
     }
 
     private void limitDefaultLog(Duration age) {

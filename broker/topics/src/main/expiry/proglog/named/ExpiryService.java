@@ -60,7 +60,7 @@ final class ExpiryService extends ExpiryGrpc.ExpiryImplBase {
         if (time.isPositive()) {
             node.registry().use(ClusterFormat.AGE_CLOCK, "a hold on deletion by age", deadline);
         }
-        long now = System.currentTimeMillis();
+        long now = node.clock().millis();
         return hold(edit(node, clock -> clock.heldFor(time, now), deadline));
     }
 
@@ -74,9 +74,8 @@ final class ExpiryService extends ExpiryGrpc.ExpiryImplBase {
         return new AgeClock(node.registry().edit(wanted, deadline).getAgeClock());
     }
 
-    private static Hold hold(AgeClock clock) {
-        long until =
-                clock.heldUntil(System.currentTimeMillis()).map(Instant::toEpochMilli).orElse(0L);
+    private Hold hold(AgeClock clock) {
+        long until = clock.heldUntil(node.clock().millis()).map(Instant::toEpochMilli).orElse(0L);
         return Hold.newBuilder().setUntilMillis(until).build();
     }
 }

@@ -37,6 +37,7 @@ import proglog.named.v1.GroupReset;
 import proglog.named.v1.LiveGroup;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Roster;
+import proglog.storage.ExpiryClock;
 
 /// The consumer groups of the cluster with their members and commits, on a node that has a replica
 /// of them. Thread-safe.
@@ -55,12 +56,19 @@ public final class GroupStore {
 
     private final Consensus<?> raft;
     private final State state;
+    private final ExpiryClock clock;
     private volatile Supplier<Map<String, LiveGroup>> inUse = Map::of;
     private volatile Optional<Consumer<GroupDeletion>> deleter = Optional.empty();
 
-    GroupStore(Consensus<?> raft, State state) {
+    GroupStore(Consensus<?> raft, State state, ExpiryClock clock) {
         this.raft = raft;
         this.state = state;
+        this.clock = clock;
+    }
+
+    /// The clock that dates the groups' changes, and by which they expire.
+    public ExpiryClock clock() {
+        return clock;
     }
 
     /// The node that leads the groups, and the barrier for reading.
@@ -239,7 +247,7 @@ public final class GroupStore {
                         .setOffset(reset.getOffset())
                         .setLeaderEpoch(-1)
                         .setLogEpoch(History.of(reset.getLog()).epoch())
-                        .setMillis(System.currentTimeMillis())
+                        .setMillis(clock.millis())
                         .build();
         Group.Builder change = Group.newBuilder().setName(group.getName());
         var _ =

@@ -5,18 +5,25 @@ import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongGauge;
 import java.time.Duration;
 import proglog.BackgroundThread;
+import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
 import proglog.grpc.Parts;
+import proglog.storage.SteadyTime;
 
 /// Starts the threads and the metrics of a node's partitions. Not thread-safe.
 ///
 /// @param parts gets all that is started
-record BackgroundWork(Routes routes, Topics topics, Parts parts) {
+record BackgroundWork(Routes routes, Topics topics, Parts parts, ClusterClock clock) {
 
     private static final Duration THREAD_END = Duration.ofSeconds(1);
 
-    void start(ReplicatedLog defaultLog, PinnedSnapshots pinned, NodeWatch warnings) {
+    void start(
+            ReplicatedLog defaultLog,
+            PeerNetwork nodes,
+            PinnedSnapshots pinned,
+            NodeWatch warnings) {
         ReplicaContext node = routes.node();
+        startClock(node, nodes);
         Meter meter = node.telemetry().meter();
         parts.add(TransactionMetrics.show(meter, routes), BatchCallback::close);
         TransactionWatch watch = new TransactionWatch(routes, topics.transactionCalls());
@@ -34,6 +41,17 @@ record BackgroundWork(Routes routes, Topics topics, Parts parts) {
                 BackgroundThread.start("logs-cpu-wait", warnings.cpuWait()::run),
                 BackgroundThread::close);
         new WarningMetrics(routes, warnings, parts).show();
+    }
+
+    private void startClock(ReplicaContext node, PeerNetwork nodes) {
+        ClockFile file = new ClockFile(node.data());
+        SteadyTime firstStart = SteadyTime.of(node.reports().commonConfig().firstStartMillis());
+        clock.start(file.read().orElse(firstStart), new ClockCalls(node.config().self(), nodes));
+        nodes.serve(ClockCalls.service(clock::reading));
+        parts.add(
+                BackgroundThread.start("logs-clock", () -> clock.run(node.reports()::members)),
+                BackgroundThread::close);
+        run("logs-clock-file", () -> file.keep(clock));
     }
 
     private static ObservableLongGauge awakeGauge(Meter meter, CoreLink link) {

@@ -7,6 +7,7 @@ import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,7 @@ public final class NamedLogs implements AutoCloseable {
     private final DiskAdmission admission = new DiskAdmission();
     private final Parts parts = new Parts();
     private final NodeWatch watch = new NodeWatch();
+    private final ClusterClock clock;
     private final String zone;
     private final Duration replaceAfter;
     private volatile Optional<Routes> routes = Optional.empty(); // set once, by start
@@ -84,16 +86,21 @@ public final class NamedLogs implements AutoCloseable {
         this(zone, Reassignments.REPLACE_AFTER);
     }
 
-    /// The same, on a node that replaces the replicas of a node that has been down for
-    /// `replaceAfter`. Zero means never.
+    /// The same, but replaces the replicas of a node that is down for `replaceAfter`; never if 0.
     public NamedLogs(String zone, Duration replaceAfter) {
+        this(zone, replaceAfter, InstantSource.system());
+    }
+
+    /// The same, on a node that takes `wall` for the system's clock when it dates or ages data.
+    public NamedLogs(String zone, Duration replaceAfter, InstantSource wall) {
+        this.clock = new ClusterClock(wall, System::nanoTime);
         this.zone = zone;
         this.replaceAfter = replaceAfter;
     }
 
     /// The default log's `engine`, which then also replicates the catalogue of partitions.
     public Engine around(Engine engine) {
-        return new DefaultLogState(catalogue, admission).around(engine);
+        return new DefaultLogState(catalogue, admission, clock).around(engine);
     }
 
     /// Opens no replica until the result has run. A starting node first opens its ports: on busy
@@ -150,7 +157,8 @@ public final class NamedLogs implements AutoCloseable {
                         new AtomicReference<>(""),
                         new AtomicReference<>(Map.of()),
                         partition -> routes().groupPositions(partition),
-                        link);
+                        link,
+                        clock);
         Reconciler reconciler = parts.add(new Reconciler(node, replaceAfter), Reconciler::close);
         Routes started = new Routes(node, reconciler);
         routes = Optional.of(started);
@@ -164,7 +172,7 @@ public final class NamedLogs implements AutoCloseable {
         topics = Optional.of(all);
         nodes.serve(all.transactionCalls());
         nodes.serve(pinned);
-        new BackgroundWork(started, all, parts).start(defaultLog, pinned, watch);
+        new BackgroundWork(started, all, parts, clock).start(defaultLog, nodes, pinned, watch);
         var changes = new TopicChanges(started, Optional.of(new Combiner<>()));
         return new LogsService(
                 started, call -> new Administration(changes, rules, positions, call));

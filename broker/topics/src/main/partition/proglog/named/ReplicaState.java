@@ -70,6 +70,7 @@ final class ReplicaState implements LogExtension {
     private volatile Optional<RetainedRecords> records = Optional.empty(); // set once, by records
     private volatile CleanupPolicy policy; // written by configure
     private volatile AgeClock ageClock = AgeClock.RUNNING; // the same
+    private volatile long reachedMillis = Long.MAX_VALUE; // the same; later times expire nothing
     private volatile long trimmed; // written by trimTo
     private volatile boolean hasKafkaBatches; // written by the apply thread
 
@@ -118,16 +119,17 @@ final class ReplicaState implements LogExtension {
         return records.map(RetainedRecords::compactedEnd).orElse(0L);
     }
 
-    /// Puts the `chosen` policy in force, with the age limits that `clock` has now.
-    void configure(CleanupPolicy chosen, AgeClock clock) {
+    /// Puts the `chosen` policy in force, with the age limits that `clock` has at `millis`.
+    void configure(CleanupPolicy chosen, AgeClock clock, long millis) {
         sequences.use(clock);
         ageClock = clock;
-        policy = chosen.by(clock, System.currentTimeMillis());
+        reachedMillis = millis;
+        policy = chosen.by(clock, millis);
     }
 
     @Override
     public Duration ageLimit(Duration age, long endMillis) {
-        return ageClock.limit(age, endMillis, System.currentTimeMillis());
+        return ageClock.limit(age, endMillis, reachedMillis);
     }
 
     @Override
@@ -162,7 +164,8 @@ final class ReplicaState implements LogExtension {
         return switch (BatchHeader.Codec.read(batch.first())) {
             case Stamp stamp when stamp.producer() >= 0 -> {
                 requireFirstAfterMarker(stamp);
-                yield sequences.propose(term, stamp, batch.count(), batch.timeMillis(), counted);
+                long millis = Math.min(batch.timeMillis(), reachedMillis);
+                yield sequences.propose(term, stamp, batch.count(), millis, counted);
             }
             case BatchHeader.ExpectedEnd expected -> {
                 end.require(term, expected.offset(), engine().commands().orElseThrow());
@@ -242,7 +245,7 @@ final class ReplicaState implements LogExtension {
         BatchView batch = BatchView.of(command).orElseThrow();
         long latest = batch.timeMillis();
         end.applied(index, batch.count());
-        sequences.expire(batch.timeMillis());
+        sequences.expire(Math.min(batch.timeMillis(), reachedMillis));
         if (BatchHeader.Codec.read(batch.first()) instanceof Stamp stamp) {
             latest = stamp.latest();
             if (stamp.producer() >= 0) {

@@ -280,9 +280,9 @@ final class Sequences {
         horizon = Math.max(horizon, batch.producer());
     }
 
-    /// Records that the partition has applied an append with the time `millis`.
+    /// Records that the appends, and the cluster, have reached the time `millis`; 0 if unknown.
     synchronized void expire(long millis) {
-        if (!clock.isHeld(millis)) {
+        if (millis > 0 && !clock.isHeld(millis)) {
             applied.expire(expiryHour(millis), this::forgot);
         }
     }

@@ -7,9 +7,6 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.CorruptLogException;
@@ -52,15 +48,13 @@ final class Replica implements AutoCloseable {
     private final GroupStore groups;
     private final ReplicaState state;
     private final Cleaner cleaner;
+    private final ReplicaRetention retention; // for the reconciler's thread
     private final Quiescence quiescence;
     private final Parts parts;
     private final Map<Values, Supplier<Map<String, ServerMethodDefinition<?, ?>>>> methods =
             new EnumMap<>(Values.class);
     private volatile List<ClusterNode> voters = List.of(); // by the reconciler's thread
     private long votersAtIndex = -1; // by the same thread
-    private CleanupPolicy chosen; // by the topic's settings; by the reconciler's thread
-    private CleanupPolicy retained; // what the engine has; by the same thread
-    private Optional<Instant> policyEnd = Optional.empty(); // by the same thread
     private volatile LogState configured; // by the same thread
 
     /// The encoding of a call's values.
@@ -86,12 +80,11 @@ final class Replica implements AutoCloseable {
         this.node = node;
         this.raft = state.engine();
         this.configured = opened;
-        this.chosen = node.policy(opened);
-        this.retained = chosen;
+        this.retention = new ReplicaRetention(node, opened, state);
         this.opened = opened;
         this.log = partition.log();
         this.partition = partition;
-        this.groups = new GroupStore(log.consensus(), state.groups());
+        this.groups = new GroupStore(log.consensus(), state.groups(), node.clock());
         this.parts = parts;
         this.quiescence = Quiescence.of(raft);
         quiescence.onWake(() -> node.link().woke(id()));
@@ -108,7 +101,8 @@ final class Replica implements AutoCloseable {
             PeerNetwork group =
                     parts.add(node.network().group(Assignments.group(state)), PeerNetwork::close);
             ReplicaState replicated = new ReplicaState(state, node.admission());
-            replicated.configure(node.policy(state), node.catalogue().ageClock());
+            long reached = node.clock().reached().toEpochMilli();
+            replicated.configure(node.policy(state), node.catalogue().ageClock(), reached);
             parts.add(
                     replicated, ReplicaState::wake); // waiting fetches then find the replica closed
             ReplicatedLog log =
@@ -117,6 +111,7 @@ final class Replica implements AutoCloseable {
                                     replicated.around(node.engine(state, config, group)),
                                     group,
                                     ReplicatedLogConfig.of(config.self(), config.directory())
+                                            .withClock(node.clock())
                                             .withTelemetry(node.telemetry())),
                             ReplicatedLog::close);
             parts.add(group, PeerNetwork::close); // before the log, so that no new call reaches it
@@ -144,12 +139,11 @@ final class Replica implements AutoCloseable {
                                             state.getName(),
                                             replicated,
                                             config.directory(),
-                                            InstantSource.system(),
+                                            node.clock(),
                                             Superseded.SLOTS),
                                     Cleaner::close),
                             parts);
-            opened.awaitTrims();
-            opened.changeRetention();
+            opened.retention.start(opened.partition.start());
             for (Values values : Values.values()) {
                 opened.serve(
                         values,
@@ -238,17 +232,10 @@ final class Replica implements AutoCloseable {
 
     private void configure(LogState now) {
         if (now.getRevision() != configured.getRevision()) {
-            chosen = node.policy(now);
+            retention.choose(now);
             configured = now;
         }
-        AgeClock clock = node.catalogue().ageClock();
-        // This comes first, so that no change falls between the policy and its end.
-        policyEnd = chosen.nextChange(clock, System.currentTimeMillis());
-        state.configure(chosen, clock);
-        if (!state.policy().equals(retained)) {
-            changeRetention();
-        }
-        awaitTrims();
+        retention.update(partition.start());
         partition.start().advance(cleaner.retention()::expiredOffset);
     }
 
@@ -259,35 +246,11 @@ final class Replica implements AutoCloseable {
             wake();
             return new NodeEvent.Quiesced(id(), false, Optional.empty());
         }
-        Optional<Duration> alarm =
-                Stream.of(state.cleaning().nextExpiry(), cleaner.nextStep(), policyEnd)
-                        .flatMap(Optional::stream)
-                        .min(Comparator.naturalOrder())
-                        .map(time -> Duration.between(Instant.now(), time));
-        return new NodeEvent.Quiesced(id(), true, alarm);
+        return new NodeEvent.Quiesced(id(), true, retention.alarm(cleaner));
     }
 
     void wake() {
         quiescence.wake();
-    }
-
-    private void changeRetention() {
-        JRaftGroups.changeRetention(
-                raft, state.policy().applyTo(ReplicaContext.config(node.config(), opened.getId())));
-        retained = state.policy();
-    }
-
-    // A leader of an earlier version trims nothing that expires.
-    private void awaitTrims() {
-        int leadersFormat =
-                raft.leadership()
-                        .leader()
-                        .flatMap(leader -> node.reports().format(leader.name()))
-                        .orElse(ClusterFormat.OWN);
-        state.cleaning()
-                .awaitTrims(
-                        leadersFormat >= ClusterFormat.RETENTION_TRIMS
-                                && partition.start().isReplicated());
     }
 
     /// Whether the other replicas may soon remove tombstones that this one has never had. A
@@ -299,7 +262,7 @@ final class Replica implements AutoCloseable {
                 && end() > 0
                 && state.lastAppend()
                         .plus(state.policy().tombstoneRetention().dividedBy(2))
-                        .isBefore(Instant.now());
+                        .isBefore(node.clock().instant());
     }
 
     /// The offset after the last record on this disk.

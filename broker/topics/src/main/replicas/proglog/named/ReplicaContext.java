@@ -23,6 +23,7 @@ import proglog.named.v1.CopyState;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeReport;
 import proglog.observability.Telemetry;
+import proglog.storage.ExpiryClock;
 
 /// What the replicas on a node share. Thread-safe.
 ///
@@ -37,6 +38,7 @@ import proglog.observability.Telemetry;
 /// @param warnings the node's sentences for its reports, by the labels of the warnings
 /// @param groupPositions the positions of consumer groups in a partition
 /// @param link to the node's core
+/// @param clock dates and ages all that expires
 record ReplicaContext(
         ConsensusConfig config,
         int maxReplicas,
@@ -54,7 +56,8 @@ record ReplicaContext(
         AtomicReference<String> kafkaAddress,
         AtomicReference<Map<String, String>> warnings,
         Function<LogState, Map<String, Long>> groupPositions,
-        CoreLink link) {
+        CoreLink link,
+        ExpiryClock clock) {
 
     /// Makes the service for the replica that keeps the files of `consensus` in `directory`.
     interface FileServices {

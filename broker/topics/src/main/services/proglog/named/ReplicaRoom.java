@@ -34,7 +34,7 @@ public final class ReplicaRoom {
     private final Evictor evictor;
 
     ReplicaRoom(Routes routes, long maxBytes) {
-        this(routes, maxBytes, InstantSource.system());
+        this(routes, maxBytes, routes.node().clock()::reached);
     }
 
     private ReplicaRoom(Routes routes, long maxBytes, InstantSource clock) {
@@ -69,12 +69,12 @@ public final class ReplicaRoom {
         return all;
     }
 
-    private static Holdings batches(Partition partition) {
-        return partition.producerHoldings(System.currentTimeMillis());
+    private Holdings batches(Partition partition) {
+        return partition.producerHoldings(routes.node().clock().reached().toEpochMilli());
     }
 
-    private static long transactionBytes(Partition partition) {
-        return partition.transactions().bytes(System.currentTimeMillis());
+    private long transactionBytes(Partition partition) {
+        return partition.transactions().bytes(routes.node().clock().reached().toEpochMilli());
     }
 
     private static String topic(LogState partition) {
@@ -92,7 +92,7 @@ public final class ReplicaRoom {
 
     /// The same for transactions.
     Map<String, Double> transactionShares() {
-        return byLargestTopic(transactions.get(), ReplicaRoom::transactionBytes);
+        return byLargestTopic(transactions.get(), this::transactionBytes);
     }
 
     private Map<String, Double> byLargestTopic(Holdings holdings, ToLongFunction<Partition> bytes) {

@@ -3,7 +3,6 @@ package proglog.named;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -63,7 +62,7 @@ final class TransactionRoutes extends TransactionCallsGrpc.TransactionCallsImplB
                         state.engine(),
                         state.history().epoch(),
                         producerIds,
-                        InstantSource.system(),
+                        routes.node().clock(),
                         routes.node().catalogue()::ageClock,
                         TransactionRoom.MAX_BYTES),
                 state.transactionalIds(),

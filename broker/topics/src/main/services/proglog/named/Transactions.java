@@ -1,6 +1,7 @@
 package proglog.named;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -106,13 +107,20 @@ public final class Transactions {
         enable(deadline);
         while (true) {
             AgeClock clock = routes.node().catalogue().ageClock();
+            Instant reached = routes.node().clock().reached();
             TransactionState state =
                     coordinator.change(
                             id,
                             one ->
                                     coordinator
                                             .evicted()
-                                            .init(one, principal, timeoutMillis, present, clock),
+                                            .init(
+                                                    one,
+                                                    principal,
+                                                    timeoutMillis,
+                                                    present,
+                                                    clock,
+                                                    reached),
                             deadline);
             if (state.getPhase() == TransactionState.Phase.PHASE_EMPTY) {
                 return state.getProducer();

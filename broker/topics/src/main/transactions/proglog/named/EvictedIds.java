@@ -1,5 +1,6 @@
 package proglog.named;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
 import proglog.consensus.Share;
@@ -50,9 +51,10 @@ record EvictedIds(TransactionState state) {
             String principal,
             int timeoutMillis,
             Optional<ProducerEpoch> present,
-            AgeClock clock) {
+            AgeClock clock,
+            Instant reached) {
         if (present.isPresent() && id.state().getPhase() == Transaction.DEAD) {
-            requireNotAmong(id.state().getId(), id.millis(), clock);
+            requireNotAmong(id.state().getId(), reached.toEpochMilli(), clock);
         }
         return id.init(timeoutMillis, present).toBuilder().setPrincipal(principal).build();
     }

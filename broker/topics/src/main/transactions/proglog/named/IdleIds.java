@@ -27,9 +27,9 @@ record IdleIds(
     private static final Logger logger = LoggerFactory.getLogger(IdleIds.class);
     private static final int AT_ONCE = 64;
 
-    /// Deletes the ids that have expired, and evicts others if room is short.
-    void sweep(AgeClock clock) {
-        Function<Transaction, TransactionState> expire = one -> one.expire(clock);
+    /// Deletes the ids that have expired by the time `reached`, and evicts others if room is short.
+    void sweep(AgeClock clock, Instant reached) {
+        Function<Transaction, TransactionState> expire = one -> one.at(reached).expire(clock);
         List<TransactionState> due = store.all().stream().filter(deletedBy(expire)).toList();
         try {
             delete(due, expire);
@@ -39,20 +39,20 @@ record IdleIds(
                     .forEach(IdleIds::logExpiry);
         }
         if (room.isCrowded()) {
-            evict();
+            evict(one -> one.at(reached).evict());
         }
     }
 
-    private void evict() {
+    private void evict(Function<Transaction, TransactionState> rule) {
         List<TransactionState> surplus =
                 room.surplus(
                         store.all().stream()
-                                .filter(deletedBy(Transaction::evict))
+                                .filter(deletedBy(rule))
                                 .sorted(Comparator.comparingLong(TransactionState::getMillis))
                                 .toList());
         if (!surplus.isEmpty()) {
             remember.accept(surplus.stream().map(TransactionState::getId).toList());
-            delete(surplus, Transaction::evict);
+            delete(surplus, rule);
             room.evicted(surplus);
         }
     }

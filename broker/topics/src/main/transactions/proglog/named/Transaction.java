@@ -1,6 +1,7 @@
 package proglog.named;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -185,6 +186,11 @@ record Transaction(TransactionState state, long millis, int logEpoch, LongSuppli
     /// Aborts the transaction `number` if it is undecided, after its timeout or for an operator.
     TransactionState abort(long number) {
         return isOngoing(state) && state.getNumber() == number ? forcedAbort(bumpEpoch()) : state;
+    }
+
+    /// The same state at another `time`: ages count only up to the time that is reached for sure.
+    Transaction at(Instant time) {
+        return new Transaction(state, time.toEpochMilli(), logEpoch, producerIds);
     }
 
     /// How much longer the ongoing transaction may stay undecided.

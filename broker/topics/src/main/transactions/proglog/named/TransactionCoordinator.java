@@ -2,7 +2,6 @@ package proglog.named;
 
 import com.google.common.util.concurrent.Striped;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +34,7 @@ import proglog.named.v1.Marker;
 import proglog.named.v1.ProducerEpoch;
 import proglog.named.v1.TransactionState;
 import proglog.security.LogText;
+import proglog.storage.ExpiryClock;
 
 /// Applies the rules of [Transaction] on the leader of `kafka:groups`. Thread-safe; one thread
 /// calls [#tick].
@@ -77,7 +77,7 @@ final class TransactionCoordinator {
             Consensus<?> engine,
             int logEpoch,
             LongSupplier producerIds,
-            InstantSource clock,
+            ExpiryClock clock,
             Supplier<AgeClock> ageClock,
             long maxBytes) {}
 
@@ -92,11 +92,8 @@ final class TransactionCoordinator {
     }
 
     private Transaction rules(TransactionState state) {
-        return new Transaction(
-                deliveries.settled(state),
-                host.clock().millis(),
-                host.logEpoch(),
-                host.producerIds());
+        TransactionState settled = deliveries.settled(state);
+        return new Transaction(settled, host.clock().millis(), host.logEpoch(), host.producerIds());
     }
 
     /// Applies `rule` to `id`, and returns the state once a majority has it. An
@@ -307,7 +304,8 @@ final class TransactionCoordinator {
                 Deadline timeout =
                         timeouts.containsKey(begin)
                                 ? timeouts.get(begin)
-                                : Deadline.after(rules(state).timeLeft());
+                                : Deadline.after(
+                                        rules(state).at(host.clock().reached()).timeLeft());
                 running.put(begin, timeout);
                 if (timeout.hasPassed()) {
                     inBackground(state.getId(), () -> timeOut(state));
@@ -380,7 +378,7 @@ final class TransactionCoordinator {
                         this::rules,
                         (id, rule) -> change(id, rule, Deadline.never()),
                         this::rememberEviction)
-                .sweep(host.ageClock().get());
+                .sweep(host.ageClock().get(), host.clock().reached());
     }
 
     private void rememberEviction(List<String> ids) {

@@ -75,7 +75,7 @@ final class NodeWatch {
                         failures.increase(),
                         lacksZone(node),
                         reachFaults.get(),
-                        node.catalogue().ageClock().heldUntil(System.currentTimeMillis()));
+                        node.catalogue().ageClock().heldUntil(node.clock().millis()));
         Map<String, String> found = new HashMap<>();
         for (Warning warning : Warning.values()) {
             warning.of(vitals).ifPresent(sentence -> found.put(warning.label(), sentence));

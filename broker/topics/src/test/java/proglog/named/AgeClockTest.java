@@ -70,6 +70,9 @@ final class AgeClockTest {
     @Test
     void anAgeThatEndsBeforeThePauseIsNotLengthened() {
         assertThat(RESTORED.limit(WEEK, 100 * DAY, 132 * DAY)).isEqualTo(WEEK);
+        assertThat(AgeClock.RUNNING.limit(WEEK, 108 * DAY, 100 * DAY))
+                .as("the last append is eight days ahead of the cluster")
+                .hasDays(15);
         assertThat(RESTORED.limit(WEEK, 132 * DAY, 132 * DAY)).hasDays(37);
     }
 

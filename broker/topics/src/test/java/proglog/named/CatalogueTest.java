@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import proglog.Bytes;
@@ -28,7 +29,7 @@ final class CatalogueTest {
     private final Catalogue catalogue = new Catalogue(() -> {});
     private final DefaultLog log = new DefaultLog();
     private final StateMachine<OffsetRange> machine =
-            new DefaultLogState(catalogue, new DiskAdmission()).beside(log);
+            new DefaultLogState(catalogue, new DiskAdmission(), Instant::now).beside(log);
 
     private static final class DefaultLog implements StateMachine<OffsetRange> {
 
@@ -99,7 +100,7 @@ final class CatalogueTest {
 
         Catalogue restored = new Catalogue(() -> {});
         log.state = new byte[0];
-        new DefaultLogState(restored, new DiskAdmission())
+        new DefaultLogState(restored, new DiskAdmission(), Instant::now)
                 .beside(log)
                 .restore(new ByteArrayInputStream(stored));
 

@@ -47,6 +47,7 @@ final class CleanerTest {
 
     @TempDir Path directory;
     private volatile Instant now = Instant.now();
+    private volatile Duration doubt = Duration.ZERO;
 
     @SuppressWarnings("NullAway.Init") // each test opens it
     private LoneReplica replica;
@@ -67,7 +68,12 @@ final class CleanerTest {
     }
 
     private void open(LogState.Builder partition) throws IOException {
-        replica = LoneReplica.open(network, directory, partition.build(), () -> now);
+        replica =
+                LoneReplica.open(
+                        network,
+                        directory,
+                        partition.build(),
+                        new DoubtedClock(() -> now, () -> doubt));
     }
 
     // A key with a minus is deleted.
@@ -136,10 +142,10 @@ final class CleanerTest {
         assertThat(cleanedAfter(20)).containsExactly(1L, 2L);
         append("b");
 
-        replica.state().configure(chosen, AgeClock.RUNNING.stopped(0));
+        replica.state().configure(chosen, AgeClock.RUNNING.stopped(0), now.toEpochMilli());
         assertThat(cleanedAfter(1000)).containsExactly(1L, 2L, 3L);
 
-        replica.state().configure(chosen, AgeClock.RUNNING);
+        replica.state().configure(chosen, AgeClock.RUNNING, now.toEpochMilli());
         assertThat(cleanedAfter(0)).containsExactly(3L);
     }
 
@@ -150,9 +156,20 @@ final class CleanerTest {
 
         assertThat(cleanedAfter(Duration.ofHours(11).toSeconds())).hasSize(3);
         assertThat(cleanedAfter(Duration.ofHours(1).toSeconds())).containsExactly(1L, 2L);
-        assertThat(cleanedAfter(Duration.ofDays(365).toSeconds()))
-                .as("the clock has jumped")
-                .containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aTimeThatIsNotReachedEndsNeitherATombstoneNorAMinimumLag() throws Exception {
+        open(compacted("delete.retention.ms", "100000", "min.compaction.lag.ms", "100000"));
+        append("a", "-a", "b");
+        assertThat(cleanedAfter(101)).containsExactly(1L, 2L);
+        append("b");
+
+        doubt = Duration.ofDays(8);
+        assertThat(cleanedAfter(doubt.toSeconds())).containsExactly(1L, 2L, 3L);
+
+        doubt = Duration.ZERO;
+        assertThat(cleanedAfter(0)).containsExactly(3L);
     }
 
     @Test
@@ -326,7 +343,8 @@ final class CleanerTest {
         replica.state()
                 .configure(
                         CleanupPolicy.of(compacted("cleanup.policy", "compact").build(), 1 << 20),
-                        AgeClock.RUNNING);
+                        AgeClock.RUNNING,
+                        now.toEpochMilli());
 
         assertThat(cleanedAfter(0)).containsExactly(0L, 1L, 3L);
     }

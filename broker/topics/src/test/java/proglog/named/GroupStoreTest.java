@@ -8,6 +8,7 @@ import static proglog.named.LoneReplica.deadline;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class GroupStoreTest {
     private final GroupStore.State state = new GroupStore.State();
     private final List<Boolean> onlyDeleted = new ArrayList<>();
     private final GroupStore store =
-            new GroupStore(new InstantRaft(this::apply).consensus(), state);
+            new GroupStore(new InstantRaft(this::apply).consensus(), state, Instant::now);
 
     private void apply(Bytes command) {
         onlyDeleted.add(GroupStore.onlyDeletes(command));

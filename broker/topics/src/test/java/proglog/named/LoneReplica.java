@@ -31,6 +31,7 @@ import proglog.observability.Telemetry;
 import proglog.security.CertsCommand;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
+import proglog.storage.ExpiryClock;
 import proglog.storage.SealedStore;
 
 /// The only replica of a partition, on the real engine, whose clock and cleaner a test drives.
@@ -71,7 +72,7 @@ record LoneReplica(
         ConsensusConfig config =
                 policy.applyTo(ConsensusConfig.of(self, directory).withFounders(List.of(self)));
         ReplicaState state = new ReplicaState(settings, new DiskAdmission());
-        state.configure(policy, AgeClock.RUNNING);
+        state.configure(policy, AgeClock.RUNNING, Long.MAX_VALUE);
         PeerNetwork group = network.group("lone");
         ReplicatedLog log =
                 ReplicatedLog.join(
@@ -79,8 +80,9 @@ record LoneReplica(
                         group,
                         ReplicatedLogConfig.of(self, directory).withClock(clock));
         var _ = log.consensus().awaitLeader(Duration.ofSeconds(30));
+        ExpiryClock ages = clock instanceof ExpiryClock own ? own : clock::instant;
         return new LoneReplica(
-                directory, state, log, new Cleaner("lone", state, directory, clock, 64), group);
+                directory, state, log, new Cleaner("lone", state, directory, ages, 64), group);
     }
 
     static Deadline deadline() {

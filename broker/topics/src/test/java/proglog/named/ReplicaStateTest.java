@@ -2,10 +2,13 @@ package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +36,7 @@ final class ReplicaStateTest {
     private final List<BatchView> proposed = new ArrayList<>();
     private ReplicaState state = new ReplicaState(PARTITION, new DiskAdmission());
     private long next;
+    private long millis = MILLIS; // of the next append
 
     // Two records with the timestamp 1000 + sequence.
     private CompletableFuture<OffsetRange> produce(int sequence, boolean isAsSent) {
@@ -46,7 +50,7 @@ final class ReplicaStateTest {
                         .put((byte) 1)
                         .putLong(0)
                         .putLong(0)
-                        .putLong(MILLIS * 1_000_000)
+                        .putLong(millis * 1_000_000)
                         .putInt(values.size());
         values.forEach(value -> command.putInt(value.length()));
         values.forEach(value -> command.put(value.asByteBuffer()));
@@ -77,6 +81,23 @@ final class ReplicaStateTest {
     }
 
     @Test
+    void anAppendExpiresProducersOnlyUpToTheTimeThatIsReached() {
+        state.configure(state.policy(), AgeClock.RUNNING, MILLIS);
+        var _ = produce(0, true);
+        millis += Duration.ofDays(8).toMillis();
+        var _ = produce(2, true);
+        commits.forEach(Runnable::run);
+        commits.clear();
+        assertThat(produce(0, true)).isCompletedWithValue(new OffsetRange(0, 2));
+
+        state.configure(state.policy(), AgeClock.RUNNING, millis);
+        var _ = produce(4, true);
+        commits.forEach(Runnable::run);
+
+        assertThatThrownBy(() -> produce(0, true)).hasMessage(Refusal.GAP.exception().getMessage());
+    }
+
+    @Test
     void recognisesARetryAcrossTheChangeOfFormat() {
         var _ = produce(0, false);
         CompletableFuture<OffsetRange> retry = produce(0, true);
@@ -100,14 +121,21 @@ final class ReplicaStateTest {
             state.apply(9, CommandKind.command(CommandKind.ROSTERS, change.build().toByteArray()));
         }
         Map<Byte, byte[]> snapshot = state.snapshot();
-        long bytes = new GroupStore(new InstantRaft(_ -> {}).consensus(), state.groups()).bytes();
+        long bytes =
+                new GroupStore(new InstantRaft(_ -> {}).consensus(), state.groups(), Instant::now)
+                        .bytes();
 
         state = new ReplicaState(PARTITION, new DiskAdmission());
         state.restore(snapshot);
 
         assertThat(state.groups().rosters().find("billing"))
                 .contains(roster.setEpoch(3).addMembers(ann).build());
-        assertThat(new GroupStore(new InstantRaft(_ -> {}).consensus(), state.groups()).bytes())
+        assertThat(
+                        new GroupStore(
+                                        new InstantRaft(_ -> {}).consensus(),
+                                        state.groups(),
+                                        Instant::now)
+                                .bytes())
                 .isPositive()
                 .isEqualTo(bytes);
     }

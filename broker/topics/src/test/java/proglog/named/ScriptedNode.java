@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -89,7 +90,8 @@ final class ScriptedNode {
                         new AtomicReference<>(""),
                         new AtomicReference<>(Map.of()),
                         _ -> Map.of(),
-                        link);
+                        link,
+                        Instant::now);
     }
 
     /// The node's reconciler with its thread.

@@ -44,6 +44,7 @@ final class TransactionCoordinatorTest {
     private final List<Marker.Kind> delivered = new CopyOnWriteArrayList<>();
     private final AtomicLong millis = new AtomicLong(1000);
     private final AtomicLong producerIds = new AtomicLong();
+    private volatile Duration doubt = Duration.ZERO;
     private AgeClock ageClock = AgeClock.RUNNING;
     private TransactionCoordinator coordinator = coordinator(1 << 20);
 
@@ -54,7 +55,7 @@ final class TransactionCoordinatorTest {
                         engine.consensus(),
                         0,
                         producerIds::incrementAndGet,
-                        () -> Instant.ofEpochMilli(millis.get()),
+                        new DoubtedClock(() -> Instant.ofEpochMilli(millis.get()), () -> doubt),
                         () -> ageClock,
                         maxBytes),
                 store,
@@ -74,7 +75,13 @@ final class TransactionCoordinatorTest {
                         id,
                         one ->
                                 store.evicted()
-                                        .init(one, principal, TIMEOUT_MILLIS, present, ageClock))
+                                        .init(
+                                                one,
+                                                principal,
+                                                TIMEOUT_MILLIS,
+                                                present,
+                                                ageClock,
+                                                Instant.ofEpochMilli(millis.get()).minus(doubt)))
                 .getProducer();
     }
 
@@ -293,6 +300,35 @@ final class TransactionCoordinatorTest {
                             "INFO the transactional id 'idle' has expired; its last use was at"
                                     + " 1970-01-01T00:00:01Z");
         }
+    }
+
+    @Test
+    void aTimeThatIsNotReachedNeitherExpiresNorEvictsAnId() {
+        coordinator = coordinator(20_000);
+        int taken = flood("job-", "sink");
+
+        doubt = Duration.ofDays(8);
+        sweepAfter(doubt);
+        assertThat(store.all()).hasSize(taken);
+
+        doubt = Duration.ZERO;
+        coordinator.sweep();
+        assertThat(store.all()).isEmpty();
+    }
+
+    @Test
+    void aTimeThatIsNotReachedUndoesNoFencing() {
+        coordinator = coordinator(20_000);
+        Optional<ProducerEpoch> fenced = Optional.of(start("job-00", "sink"));
+        start("job-00", "sink");
+        flood("job-", "sink");
+        sweepAfter(Duration.ofMinutes(1));
+
+        doubt = Duration.ofDays(8);
+        sweepAfter(doubt);
+
+        assertThatThrownBy(() -> init("job-00", "any", fenced))
+                .hasMessageContaining("may have been evicted");
     }
 
     @Test

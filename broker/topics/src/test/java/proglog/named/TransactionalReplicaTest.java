@@ -393,7 +393,8 @@ final class TransactionalReplicaTest {
     }
 
     private Map<String, Group> groups() {
-        return new GroupStore(replica.log().consensus(), replica.state().groups()).groups();
+        return new GroupStore(replica.log().consensus(), replica.state().groups(), Instant::now)
+                .groups();
     }
 
     @Test

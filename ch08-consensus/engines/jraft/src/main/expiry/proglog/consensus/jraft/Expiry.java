@@ -202,7 +202,7 @@ final class Expiry {
     // Records that are due already wait for their trim, or for a clock that is not trusted yet.
     private void settle(long seenCauses) {
         try {
-            Instant now = Instant.now();
+            Instant now = log.clock().instant();
             nextExpiry =
                     log.retention()
                             .nextExpiry(log.segments(), log::header)

@@ -18,6 +18,7 @@ import proglog.consensus.Measure;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.StateMachine;
 import proglog.consensus.engine.Watchdog;
+import proglog.storage.ExpiryClock;
 
 /// The default engine: SOFAJRaft over our own log, vote store, snapshots and network. Thread-safe.
 ///
@@ -167,6 +168,10 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
 
     LogCleaning cleaning() {
         return cleaning;
+    }
+
+    void useClock(ExpiryClock clock) {
+        raft.log().useClock(clock);
     }
 
     /// Applies the retention of `config`, and the settings derived from it. Does not block.

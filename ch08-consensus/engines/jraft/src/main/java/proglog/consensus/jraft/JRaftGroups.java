@@ -13,6 +13,7 @@ import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Engine;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.StoredEntry;
+import proglog.storage.ExpiryClock;
 
 /// The further Raft groups of a node, of which there may be thousands. Thread-safe.
 ///
@@ -108,6 +109,14 @@ public final class JRaftGroups {
     /// @param group what an [#engine] has started
     public static void changeRetention(Consensus<?> group, ConsensusConfig config) {
         ((JRaftConsensus<?>) group).changeRetention(config);
+    }
+
+    /// Lets retention in `group` measure ages by `clock`. Call this before the group has an age
+    /// limit. It does nothing for another engine, because those have no such limit.
+    public static void useClock(Consensus<?> group, ExpiryClock clock) {
+        if (group instanceof JRaftConsensus<?> raft) {
+            raft.useClock(clock);
+        }
     }
 
     /// Makes this node a candidate now, unless it leads, has no vote, or is past `term`. It skips

@@ -20,6 +20,7 @@ import proglog.OffsetRange;
 import proglog.consensus.CommandLog;
 import proglog.consensus.Measure;
 import proglog.consensus.StoredEntry;
+import proglog.storage.ExpiryClock;
 import proglog.storage.RetentionClock;
 import proglog.storage.SegmentInfo;
 import proglog.storage.SegmentedLog;
@@ -37,13 +38,13 @@ final class RaftLog implements CommandLog, AutoCloseable {
     private final DiskCalls calls = new DiskCalls();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final Retention retention;
-    private final RetentionClock clock;
     private final TailCache newest = new TailCache();
     private final ReadActivity readActivity = new ReadActivity();
     private final EntrySearch search = new EntrySearch(this);
     private final CommittedPrefix committed = new CommittedPrefix(search::endOf);
     private final ConfigurationCache configurations = new ConfigurationCache(this::entry);
     private final RaftLogWriter writer;
+    private volatile RetentionClock clock; // written by useClock
 
     private RaftLog(
             LogFiles files,
@@ -147,6 +148,15 @@ final class RaftLog implements CommandLog, AutoCloseable {
     void change(RaftLogSettings settings) {
         files.change(settings);
         retention.change(settings);
+    }
+
+    /// Lets retention follow `shared`, instead of this machine's clock alone.
+    void useClock(ExpiryClock shared) {
+        clock = new RetentionClock(shared, Instant.EPOCH);
+    }
+
+    ExpiryClock clock() {
+        return clock;
     }
 
     Retention retention() {

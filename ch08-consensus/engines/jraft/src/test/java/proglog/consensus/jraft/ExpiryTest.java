@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
 import proglog.consensus.Measure;
 import proglog.storage.DurableFiles;
+import proglog.storage.ExpiryClock;
 import proglog.storage.SegmentInfo;
 import proglog.storage.StorageListener;
 
@@ -45,7 +46,7 @@ final class ExpiryTest {
                         directory,
                         SETTINGS,
                         _ -> new Measure(1, TimeUnit.SECONDS.toNanos(now.getEpochSecond())),
-                        () -> now,
+                        (ExpiryClock) () -> now,
                         StorageListener.NONE);
         this.expiry =
                 new Expiry(

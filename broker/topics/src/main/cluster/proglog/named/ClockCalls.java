@@ -1,0 +1,129 @@
+package proglog.named;
+
+import com.google.protobuf.Empty;
+import io.grpc.BindableService;
+import io.grpc.CallOptions;
+import io.grpc.Context;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import proglog.Deadline;
+import proglog.consensus.ClusterNode;
+import proglog.consensus.PeerNetwork;
+import proglog.named.ClusterTime.Poll;
+
+/// Asks the other nodes for their clocks. It is no part of the reports, which a cluster without
+/// topics does not exchange. Thread-safe.
+record ClockCalls(ClusterNode self, PeerNetwork network) implements ClusterClock.Peers {
+
+    private static final Duration BEYOND_MAJORITY = Duration.ofSeconds(1);
+    private static final String SERVICE = "named.v1.Clock";
+    private static final MethodDescriptor<Empty, ClockReading> READ =
+            MethodDescriptor.newBuilder(
+                            ProtoUtils.marshaller(Empty.getDefaultInstance()),
+                            ClockReading.MARSHALLER)
+                    .setType(MethodDescriptor.MethodType.UNARY)
+                    .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Read"))
+                    .build();
+
+    private sealed interface Response {}
+
+    private record Told(ClockReading reading) implements Response {}
+
+    private record OfEarlierVersion() implements Response {}
+
+    private record Silent() implements Response {}
+
+    /// The other end, which tells the `own` reading. An earlier version does not have it.
+    static BindableService service(Supplier<ClockReading> own) {
+        ServerCalls.UnaryMethod<Empty, ClockReading> read =
+                (_, response) -> {
+                    response.onNext(own.get());
+                    response.onCompleted();
+                };
+        return () ->
+                ServerServiceDefinition.builder(SERVICE)
+                        .addMethod(READ, ServerCalls.asyncUnaryCall(read))
+                        .build();
+    }
+
+    @Override
+    public Poll ask(List<ClusterNode> voters, long wallMillis, Duration patience)
+            throws InterruptedException {
+        List<ClusterNode> others = voters.stream().filter(node -> !isSelf(node)).toList();
+        BlockingQueue<Response> responses = new LinkedBlockingQueue<>();
+        long askedNanos = System.nanoTime();
+        // Cancelling the call of a client that appends must not cancel these.
+        Context.ROOT.run(() ->
+                others.forEach(node -> ask(node, patience, wallMillis, askedNanos, responses)));
+        // A node that knows no voters has not joined its cluster yet, and is no majority.
+        return collect(
+                voters.isEmpty() ? 2 : others.size() + 1, others.size(), responses, patience);
+    }
+
+    private boolean isSelf(ClusterNode node) {
+        return node.name().equals(self.name()) || node.raftAddress().equals(self.raftAddress());
+    }
+
+    private static Poll collect(
+            int nodes, int asked, BlockingQueue<Response> responses, Duration patience)
+            throws InterruptedException {
+        Deadline ofMajority = Deadline.after(patience);
+        Deadline ofAll = ofMajority.atMost(BEYOND_MAJORITY);
+        List<ClockReading> readings = new ArrayList<>();
+        int responded = 1;
+        for (int left = asked; left > 0; left--) {
+            Deadline deadline = 2 * (readings.size() + 1) > nodes ? ofAll : ofMajority;
+            Response response = responses.poll(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
+            if (response instanceof Told(ClockReading reading)) {
+                readings.add(reading);
+            }
+            responded += response instanceof Told || response instanceof OfEarlierVersion ? 1 : 0;
+        }
+        return new Poll(nodes, responded, readings);
+    }
+
+    private void ask(
+            ClusterNode node,
+            Duration patience,
+            long wallMillis,
+            long askedNanos,
+            BlockingQueue<Response> responses) {
+        StreamObserver<ClockReading> observer =
+                new StreamObserver<>() {
+                    @Override
+                    public void onNext(ClockReading reading) {
+                        long took = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+                        responses.add(new Told(reading.whenAsked(wallMillis, took)));
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        boolean isEarlier =
+                                Status.fromThrowable(failure).getCode()
+                                        == Status.Code.UNIMPLEMENTED;
+                        responses.add(isEarlier ? new OfEarlierVersion() : new Silent());
+                    }
+
+                    @Override
+                    public void onCompleted() {}
+                };
+        CallOptions options =
+                CallOptions.DEFAULT.withExecutor(Runnable::run).withDeadlineAfter(patience);
+        ClientCalls.asyncUnaryCall(
+                network.channel(node.raftAddress()).newCall(READ, options),
+                Empty.getDefaultInstance(),
+                observer);
+    }
+}

@@ -1,0 +1,86 @@
+package proglog.named;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import proglog.consensus.Consensus;
+import proglog.consensus.jraft.JRaftGroups;
+import proglog.named.v1.LogState;
+
+/// Gives a replica and its engine the limits that are in force, and knows when time alone gives the
+/// replica work. For one thread at a time.
+final class ReplicaRetention {
+
+    private final ReplicaContext node;
+    private final long id;
+    private final ReplicaState state;
+    private final Consensus<?> raft;
+    private CleanupPolicy chosen; // by the topic's settings
+    private CleanupPolicy retained; // what the engine has
+    private Optional<Instant> policyEnd = Optional.empty();
+
+    ReplicaRetention(ReplicaContext node, LogState partition, ReplicaState state) {
+        this.node = node;
+        this.id = partition.getId();
+        this.state = state;
+        this.raft = state.engine();
+        this.chosen = node.policy(partition);
+        this.retained = chosen;
+    }
+
+    /// Lets the engine, which has started without limits, delete.
+    void start(StartOffset start) {
+        JRaftGroups.useClock(raft, node.clock());
+        awaitTrims(start);
+        changeEngine();
+    }
+
+    /// Notes that the settings of `partition` have changed.
+    void choose(LogState partition) {
+        chosen = node.policy(partition);
+    }
+
+    /// Puts the limits of this moment in force.
+    void update(StartOffset start) {
+        AgeClock ages = node.catalogue().ageClock();
+        long reached = node.clock().reached().toEpochMilli();
+        policyEnd = chosen.nextChange(ages, reached);
+        state.configure(chosen, ages, reached);
+        if (!state.policy().equals(retained)) {
+            changeEngine();
+        }
+        awaitTrims(start);
+    }
+
+    /// The time until the engine, the `cleaner` or a hold needs the replica awake.
+    Optional<Duration> alarm(Cleaner cleaner) {
+        Instant now = node.clock().instant();
+        return Stream.concat(
+                        Stream.of(state.cleaning().nextExpiry(), cleaner.nextStep())
+                                .flatMap(Optional::stream)
+                                .map(time -> Duration.between(now, time)),
+                        policyEnd
+                                .map(end -> Duration.between(node.clock().reached(), end))
+                                .stream())
+                .min(Comparator.naturalOrder());
+    }
+
+    private void changeEngine() {
+        JRaftGroups.changeRetention(
+                raft, state.policy().applyTo(ReplicaContext.config(node.config(), id)));
+        retained = state.policy();
+    }
+
+    // A leader of an earlier version trims nothing that expires.
+    private void awaitTrims(StartOffset start) {
+        int leadersFormat =
+                raft.leadership()
+                        .leader()
+                        .flatMap(leader -> node.reports().format(leader.name()))
+                        .orElse(ClusterFormat.OWN);
+        state.cleaning()
+                .awaitTrims(leadersFormat >= ClusterFormat.RETENTION_TRIMS && start.isReplicated());
+    }
+}
