@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -55,7 +56,7 @@ final class CompactedTopicTest {
     private static final Map<String, String> EAGER =
             Map.of(
                     "cleanup.policy",
-                    "compact",
+                    "compact,delete",
                     "max.compaction.lag.ms",
                     "1",
                     "delete.retention.ms",
@@ -79,6 +80,14 @@ final class CompactedTopicTest {
     void stop() {
         client.close();
         agents.close();
+    }
+
+    // The topic keeps its limit of age, which must no longer apply.
+    private NamedLog createCompacted(String name) {
+        Retention usual = Retention.getDefaultInstance();
+        NamedLog log = client.logs().create(name, usual, 1, EAGER);
+        client.logs().configure(name, usual, Map.of("cleanup.policy", "compact"), Set.of());
+        return log;
     }
 
     // The offsets below `end` in a stream of the node's replica.
@@ -134,7 +143,7 @@ final class CompactedTopicTest {
     @Tag("long")
     void aKeyStaysDeletedOnAReplicaThatMissedItsTombstoneAndInABackup(@TempDir Path folder)
             throws Exception {
-        NamedLog log = client.logs().create("accounts", Retention.getDefaultInstance(), 1, EAGER);
+        NamedLog log = createCompacted("accounts");
         log.append(Message.of("a secret").withKey("closed"));
         log.append(Message.of("kept").withKey("quiet"));
         LogInfo info = TestLogs.awaitWhole(client, "accounts", 3);
@@ -198,7 +207,7 @@ final class CompactedTopicTest {
 
     @Test
     void clientsReadAcrossGapsAndMustSendKeys() throws Exception {
-        NamedLog log = client.logs().create("prices", Retention.getDefaultInstance(), 1, EAGER);
+        NamedLog log = createCompacted("prices");
         TopicPartition prices = new TopicPartition("prices", 0);
         try (var producer = kafka.producer("root", "compression.type", "zstd");
                 var consumer = kafka.consumer("root");
@@ -277,7 +286,7 @@ final class CompactedTopicTest {
 
     @Test
     void aConsumerSavesAfterItsLastRecordWasRemoved() throws Exception {
-        NamedLog log = client.logs().create("rates", Retention.getDefaultInstance(), 1, EAGER);
+        NamedLog log = createCompacted("rates");
         log.append(Message.of("old").withKey("euro"));
         try (MessageConsumer consumer = log.consumer("bank")) {
             assertThat(consumer.next().offset()).isZero();

@@ -94,10 +94,13 @@ final class LogCommandsTest {
     }
 
     @Test
-    void namesTheRuleThatTheAclLacks() {
+    void passesOnADenialWithoutAdvisingAWiderRule() {
         node.failures.put("DescribeLog u", Status.PERMISSION_DENIED);
 
-        assertThat(node.rows(4, "log describe u").getFirst()).endsWith("p, root, logs/u, manage");
+        assertThat(node.rows(4, "log describe u"))
+                .singleElement()
+                .asString()
+                .endsWith("as scripted");
     }
 
     @ParameterizedTest

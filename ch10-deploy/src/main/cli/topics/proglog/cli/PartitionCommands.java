@@ -12,7 +12,6 @@ import picocli.CommandLine.Parameters;
 import proglog.LogUnavailableException;
 import proglog.ShellCommand;
 import proglog.StandardOutput;
-import proglog.grpc.NotPermittedException;
 import proglog.loadbalance.Logs;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.ListLogsResponse;
@@ -72,20 +71,13 @@ final class PartitionCommands {
         @Override
         final int run(ClusterConnection cluster) throws IOException {
             cluster.watch(name);
-            try {
-                forOtherPartitions(Topics.ofLog(name))
-                        .flatMap(advice ->
-                                Partitions.of(cluster.cluster().logs(), name)
-                                        .map(all -> all.notice(advice)))
-                        .ifPresent(this::note);
-                run(cluster.cluster().logs(), name);
-                report(cluster.cluster(), name);
-            } catch (NotPermittedException refused) {
-                note(
-                        "to grant access to the topic, add a rule like this to the ACL: p, root, %s, manage"
-                                .formatted(Topics.object(name)));
-                throw refused;
-            }
+            forOtherPartitions(Topics.ofLog(name))
+                    .flatMap(advice ->
+                            Partitions.of(cluster.cluster().logs(), name)
+                                    .map(all -> all.notice(advice)))
+                    .ifPresent(this::note);
+            run(cluster.cluster().logs(), name);
+            report(cluster.cluster(), name);
             StandardOutput.requireWritten(out());
             return ExitCode.OK;
         }
