@@ -336,26 +336,26 @@ groups:
       # change of the coordinator. A partition without a commit has the position -1.
       - record: log_consumer:proglog_stalled:8m
         expr: |
-          max by (job, namespace, proglog_log, proglog_consumer) (last_over_time(proglog_consumer_position{job="proglog"}[1m]))
+          max by (job, namespace, proglog_log, proglog_consumer, proglog_owner) (last_over_time(proglog_consumer_position{job="proglog"}[1m]))
             ==
-          max by (job, namespace, proglog_log, proglog_consumer) (
+          max by (job, namespace, proglog_log, proglog_consumer, proglog_owner) (
             last_over_time(proglog_consumer_position{job="proglog"}[1m] offset 8m)
               and last_over_time(proglog_consumer_lag{job="proglog"}[1m] offset 8m) > 0
           )
-          and on (job, namespace, proglog_log, proglog_consumer) last_over_time(proglog_consumer_lag{job="proglog"}[1m]) > 0
+          and on (job, namespace, proglog_log, proglog_consumer, proglog_owner) last_over_time(proglog_consumer_lag{job="proglog"}[1m]) > 0
           unless on (job, namespace, proglog_log) (log:proglog_held_back:5m or log:proglog_without_leader:1m)
 
       - alert: ProglogConsumerStuck
         expr: |
-          count by (job, namespace, proglog_consumer) (log_consumer:proglog_stalled:8m)
+          count by (job, namespace, proglog_consumer, proglog_owner) (log_consumer:proglog_stalled:8m)
           unless on (job, namespace) (job:proglog_outage:firing or log:proglog_without_leader:1m{proglog_log="kafka:groups"})
         for: 3m
         labels: {severity: warning}
         annotations:
           runbook_url: https://github.com/proglog/proglog-java/blob/main/docs/reference/alerts.md#proglogconsumerstuck
           summary: >-
-            partitions in which {{ $labels.proglog_consumer }} does not advance:
-            {{ $value }}{{ with printf `log_consumer:proglog_stalled:8m{namespace=%q, proglog_consumer=%q}` $labels.namespace $labels.proglog_consumer | query }},
+            partitions in which {{ $labels.proglog_consumer }}{{ with $labels.proglog_owner }} of {{ . }}{{ end }} does not advance:
+            {{ $value }}{{ with printf `log_consumer:proglog_stalled:8m{namespace=%q, proglog_consumer=%q, proglog_owner=%q}` $labels.namespace $labels.proglog_consumer $labels.proglog_owner | query }},
             such as {{ sortByLabel "proglog_log" . | first | label "proglog_log" }}{{ end }}
           description: >-
             This consumer lags and has committed no new offset. Check its application. If the consumer is permanently

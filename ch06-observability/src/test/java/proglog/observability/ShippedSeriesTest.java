@@ -39,6 +39,7 @@ final class ShippedSeriesTest {
                     "proglog_reason",
                     "proglog_log",
                     "proglog_consumer",
+                    "proglog_owner",
                     "proglog_kafka_api",
                     "proglog_operation",
                     "error_type",

@@ -139,7 +139,8 @@ public final class Positions {
                 : machine.position(name);
     }
 
-    /// The latest positions of all names, as [#find] returns each. Works on every node.
+    /// The latest positions of all names, as [#find] returns each, with the oldest save first.
+    /// Works on every node.
     public Map<String, Long> all(Deadline deadline) {
         readConsistency.await(Consistency.LINEARIZABLE, deadline);
         return machine.positions();
@@ -153,6 +154,11 @@ public final class Positions {
     /// The number of names that this node has applied.
     public int size() {
         return machine.positions(SavedPositions::size);
+    }
+
+    /// The [PositionCommand#holder] of `name`, as far as this node has applied it.
+    public int holder(String name) {
+        return machine.positions(saved -> saved.holder(name));
     }
 
     /// The [PositionCommand#holder] of each name that was saved in the log's last seven days.

@@ -1,5 +1,12 @@
 package proglog.loadbalance;
 
+import io.grpc.BindableService;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Instant;
@@ -8,6 +15,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import proglog.Consistency;
 import proglog.CorruptLogException;
+import proglog.Deadline;
 import proglog.OffsetOutOfRangeException;
 import proglog.cluster.v1.ClusterGrpc;
 import proglog.cluster.v1.GetPositionRequest;
@@ -18,13 +26,17 @@ import proglog.cluster.v1.SavePositionRequest;
 import proglog.cluster.v1.SavePositionResponse;
 import proglog.cluster.v1.WatchServersRequest;
 import proglog.cluster.v1.WatchServersResponse;
+import proglog.consensus.OwnedPositions;
+import proglog.consensus.PositionKey;
 import proglog.consensus.ReplicatedLog;
 import proglog.grpc.CallThread;
 import proglog.grpc.LogService;
 import proglog.security.Action;
+import proglog.security.PrincipalName;
+import proglog.security.Subject;
 
 /// The service `cluster.v1.Cluster`: tells clients the servers of the cluster, and keeps the
-/// committed offsets of consumers. Thread-safe. Does not close the log.
+/// committed offsets of each principal's consumers. Thread-safe. Does not close the log.
 public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     private final ReplicatedLog log;
@@ -44,6 +56,30 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 "cluster.v1.Cluster/ListPositions", List.of(Action.CONSUME));
     }
 
+    /// This service for a server whose ACL has no operators: it rejects a call that names an owner.
+    BindableService withoutOperators() {
+        ServerInterceptor guard =
+                new ServerInterceptor() {
+                    @Override
+                    public <Q, A> ServerCall.Listener<Q> interceptCall(
+                            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                        if (!headers.containsKey(ConsumerOffsets.OWNER)) {
+                            return next.startCall(call, headers);
+                        }
+                        call.close(
+                                Status.PERMISSION_DENIED.withDescription(
+                                        "on this server, only its owner changes a position"),
+                                new Metadata());
+                        return new ServerCall.Listener<>() {};
+                    }
+                };
+        return () -> ServerInterceptors.intercept(this, guard);
+    }
+
+    private static String caller() {
+        return Subject.current().map(PrincipalName::whole).orElse("");
+    }
+
     @Override
     public void watchServers(
             WatchServersRequest request, StreamObserver<WatchServersResponse> answers) {
@@ -60,8 +96,13 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                     if (isStale(request)) {
                         return SavePositionResponse.newBuilder().setIsStale(true).build();
                     }
-                    log.positions()
-                            .save(request.getName(), request.getOffset(), LogService.deadline());
+                    new OwnedPositions(log.positions())
+                            .save(
+                                    caller(),
+                                    request.getName(),
+                                    request.getOffset(),
+                                    () -> {},
+                                    LogService.deadline());
                     return SavePositionResponse.getDefaultInstance();
                 });
     }
@@ -89,30 +130,35 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     @Override
     public void getPosition(
             GetPositionRequest request, StreamObserver<GetPositionResponse> answers) {
-        answer(
-                answers,
-                () -> {
-                    var response = GetPositionResponse.newBuilder();
-                    log.positions()
-                            .find(request.getName(), LogService.deadline())
-                            .ifPresent(response::setOffset);
-                    return response.build();
-                });
+        answer(answers, () -> find(caller(), request));
+    }
+
+    /// The response to `request` for the principal `owner`. It blocks.
+    public GetPositionResponse find(String owner, GetPositionRequest request) {
+        var response = GetPositionResponse.newBuilder();
+        new OwnedPositions(log.positions())
+                .find(owner, request.getName(), LogService.deadline())
+                .ifPresent(response::setOffset);
+        return response.build();
     }
 
     @Override
     public void listPositions(
             ListPositionsRequest request, StreamObserver<ListPositionsResponse> answers) {
-        answer(
-                answers,
-                () -> {
-                    var response = ListPositionsResponse.newBuilder();
-                    log.positions()
-                            .all(LogService.deadline())
-                            .forEach((name, offset) ->
-                                    response.addPositionsBuilder().setName(name).setOffset(offset));
-                    return response.build();
-                });
+        answer(answers, () -> list(caller(), LogService.deadline()));
+    }
+
+    /// All positions, in a response to the principal `caller`. It blocks.
+    public ListPositionsResponse list(String caller, Deadline deadline) {
+        var response = ListPositionsResponse.newBuilder().setCaller(PositionKey.shortOwner(caller));
+        for (OwnedPositions.Entry one : OwnedPositions.list(log.positions().all(deadline))) {
+            response.addPositionsBuilder()
+                    .setName(one.key().name())
+                    .setOwner(one.key().owner())
+                    .setOffset(one.offset())
+                    .setIsReplaced(one.isReplaced());
+        }
+        return response.build();
     }
 
     private static <A> void answer(StreamObserver<A> answers, Supplier<A> work) {

@@ -1,7 +1,11 @@
 package proglog.loadbalance;
 
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,6 +21,10 @@ import proglog.grpc.Failures;
 /// The committed offsets of all consumers, for a cluster's operators. Thread-safe.
 public final class ConsumerOffsets {
 
+    /// The metadata in which an operator names the owner of a position, in UTF-8.
+    public static final Metadata.Key<byte[]> OWNER =
+            Metadata.Key.of("proglog-owner-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
     private static final long TIMEOUT_SECONDS = 10;
 
     private final Channel channel;
@@ -26,7 +34,16 @@ public final class ConsumerOffsets {
         this.channel = channel;
     }
 
-    /// The offset of the record that each consumer reads next, by its name.
+    /// `channel` for the calls about a position of `owner`.
+    static Channel ofOwner(Channel channel, String owner) {
+        Metadata headers = new Metadata();
+        headers.put(OWNER, owner.getBytes(StandardCharsets.UTF_8));
+        return ClientInterceptors.intercept(
+                channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    /// The offset of the record that each consumer reads next, by its name. Of a name that several
+    /// principals use, it is that of this client, or else the lowest; [#list] has them all.
     public Map<String, Long> all() {
         return byName(list(false));
     }
@@ -34,13 +51,22 @@ public final class ConsumerOffsets {
     /// The same, but in a named log it leaves out Kafka's consumer groups while they cannot be
     /// read, and tells `omission` why. It retries a call that fails.
     public Map<String, Long> available(java.util.function.Consumer<String> omission) {
-        ListPositionsResponse list =
-                new Attempts(Duration.ofSeconds(TIMEOUT_SECONDS))
-                        .make(Deadline.never(), until -> list(true));
+        ListPositionsResponse list = listAvailable();
         if (!list.getOmission().isEmpty()) {
             omission.accept(list.getOmission());
         }
         return byName(list);
+    }
+
+    /// All positions with their owners.
+    public ListPositionsResponse list() {
+        return list(false);
+    }
+
+    /// The same, with the omission and the retries of [#available].
+    public ListPositionsResponse listAvailable() {
+        return new Attempts(Duration.ofSeconds(TIMEOUT_SECONDS))
+                .make(Deadline.never(), until -> list(true));
     }
 
     private ListPositionsResponse list(boolean acceptsOmission) {
@@ -56,13 +82,24 @@ public final class ConsumerOffsets {
 
     private static Map<String, Long> byName(ListPositionsResponse list) {
         Map<String, Long> byName = new TreeMap<>();
+        Map<String, Long> own = new TreeMap<>();
         for (StoredPosition one : list.getPositionsList()) {
-            byName.put(one.getName(), one.getOffset());
+            if (!one.getIsReplaced()) {
+                (one.getOwner().equals(list.getCaller()) ? own : byName)
+                        .merge(one.getName(), one.getOffset(), Math::min);
+            }
         }
+        byName.putAll(own);
         return byName;
     }
 
-    /// Has the next consumer called `name` start at `offset`.
+    /// Has the next consumer called `name` of the principal `owner` start at `offset`. With an
+    /// empty `owner`, that holds for all principals. It needs an operator's permission.
+    public void reset(String owner, String name, long offset) {
+        new ConsumerOffsets(ofOwner(channel, owner)).reset(name, offset);
+    }
+
+    /// Has the next consumer called `name` of this client's principal start at `offset`.
     public void reset(String name, long offset) {
         try {
             var unused =

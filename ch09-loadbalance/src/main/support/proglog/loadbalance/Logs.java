@@ -285,14 +285,24 @@ public final class Logs {
                 to(name, 0), LogsGrpc.getRecoverLogMethod(), RecoverLogRequest::getDefaultInstance);
     }
 
-    /// Deletes the position of `consumer` in the log `name`, or in the default log.
+    /// Deletes this principal's position of `consumer` in the log `name`, or in the default log.
     public void deletePosition(Optional<String> name, String consumer) {
+        deletePosition(toLog(name), consumer);
+    }
+
+    /// The same for a position of the principal `owner`, which is empty for a position without an
+    /// owner. It needs an operator's permission.
+    public void deletePosition(Optional<String> name, String owner, String consumer) {
+        deletePosition(ConsumerOffsets.ofOwner(toLog(name), owner), consumer);
+    }
+
+    private void deletePosition(Channel log, String consumer) {
         var request = DeletePositionRequest.newBuilder().setName(consumer).build();
-        var unused =
-                calls.change(
-                        name.map(log -> to(log, 0)).orElse(channel),
-                        LogsGrpc.getDeletePositionMethod(),
-                        () -> request);
+        var unused = calls.change(log, LogsGrpc.getDeletePositionMethod(), () -> request);
+    }
+
+    private Channel toLog(Optional<String> name) {
+        return name.map(log -> to(log, 0)).orElse(channel);
     }
 
     /// Has the Kafka consumer `group`, which must have no members, go on at `offset` of the log

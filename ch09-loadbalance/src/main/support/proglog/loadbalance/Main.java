@@ -60,7 +60,7 @@ public final class Main extends NodeCommand {
 
     @Override
     protected List<BindableService> services(ReplicatedLog log) {
-        return List.of(new ClusterService(log));
+        return List.of(new ClusterService(log).withoutOperators());
     }
 
     @Override

@@ -29,6 +29,19 @@ final class ConsumerOffsetsTest {
     }
 
     @Test
+    void aNameOfSeveralPrincipalsHasTheOwnOffsetOrElseTheLowest() {
+        var list = ListPositionsResponse.newBuilder().setCaller("me");
+        list.addPositionsBuilder().setName("a").setOffset(1).setIsReplaced(true);
+        list.addPositionsBuilder().setName("a").setOffset(4).setOwner("you");
+        list.addPositionsBuilder().setName("a").setOffset(5).setOwner("they");
+        list.addPositionsBuilder().setName("b").setOffset(7).setOwner("me");
+        list.addPositionsBuilder().setName("b").setOffset(6).setOwner("you");
+        channel.willRespond(list.build());
+
+        assertThat(offsets.all()).isEqualTo(Map.of("a", 4L, "b", 7L));
+    }
+
+    @Test
     void resetsOne() {
         channel.willRespond(SavePositionResponse.getDefaultInstance());
 

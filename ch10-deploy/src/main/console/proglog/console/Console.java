@@ -16,6 +16,7 @@ import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
 import proglog.grpc.Parts;
 import proglog.http.Handler;
+import proglog.loadbalance.ClusterService;
 import proglog.named.NamedLogs;
 import proglog.observability.AdminServer;
 import proglog.security.Authorizer;
@@ -119,7 +120,11 @@ public final class Console implements AutoCloseable {
         data.put("events", new EventStream(broadcaster));
         data.put(
                 "positions",
-                new PositionsRoute(log.positions()::all, log, RecordOutcomes.NONE)::read);
+                new PositionsRoute(
+                                deadline -> new ClusterService(log).list("", deadline),
+                                log,
+                                RecordOutcomes.NONE)
+                        ::read);
         data.put(
                 "settings",
                 new SettingsRoute(name, settings, log.consensus()::nodes, peers::settings)::read);

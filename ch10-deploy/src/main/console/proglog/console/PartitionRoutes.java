@@ -101,7 +101,7 @@ record PartitionRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
         }
         RecordOutcomes outcomes = RecordOutcomes.of(replica::get);
         return name.equals("positions")
-                ? new PositionsRoute(_ -> new ConsumerOffsets(replica.get()).all(), log, outcomes)
+                ? new PositionsRoute(_ -> new ConsumerOffsets(replica.get()).list(), log, outcomes)
                         .read(request)
                 : new RecordRoutes(log, NamedLogs::opened, permits, outcomes, number(parts[0]))
                         .byName()

@@ -3,22 +3,25 @@ package proglog.console;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.cluster.v1.ListPositionsResponse;
+import proglog.cluster.v1.StoredPosition;
 import proglog.http.Request;
 import proglog.http.Response;
 
 /// `GET /console/positions`: how far the consumers have read that saved their positions in the
 /// cluster. Thread-safe.
 ///
-/// @param positions the saved positions by name
+/// @param positions lists the saved positions
 /// @param log the log that the consumers read
 record PositionsRoute(
-        Function<Deadline, Map<String, Long>> positions, CommitLog log, RecordOutcomes outcomes) {
+        Function<Deadline, ListPositionsResponse> positions,
+        CommitLog log,
+        RecordOutcomes outcomes) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_SHOWN = 100;
@@ -26,7 +29,8 @@ record PositionsRoute(
     /// @param name the consumer's name
     /// @param position the offset of the record that it reads next
     /// @param lag how many records the log has from there on
-    private record Position(String name, long position, long lag) {}
+    /// @param owner its principal; empty if it has none
+    private record Position(String name, long position, long lag, String owner) {}
 
     /// @param isKnown false while the cluster has no majority to ask
     /// @param count the number of all consumers
@@ -46,15 +50,18 @@ record PositionsRoute(
         }
     }
 
-    private Consumers consumers(Map<String, Long> saved) {
+    private Consumers consumers(ListPositionsResponse list) {
+        List<StoredPosition> saved =
+                list.getPositionsList().stream().filter(one -> !one.getIsReplaced()).toList();
         LongUnaryOperator lags = outcomes.lags(log.offsets()); // later than the positions
         List<Position> most =
-                saved.entrySet().stream()
+                saved.stream()
                         .map(one ->
                                 new Position(
-                                        one.getKey(),
-                                        one.getValue(),
-                                        lags.applyAsLong(one.getValue())))
+                                        one.getName(),
+                                        one.getOffset(),
+                                        lags.applyAsLong(one.getOffset()),
+                                        one.getOwner()))
                         .sorted(
                                 Comparator.comparingLong(Position::lag)
                                         .reversed()

@@ -17,7 +17,7 @@ async function positions() {
       if (log !== chosen) return $('positions-about').textContent;
       $('positions').hidden = !all.isKnown || all.count === 0;
       if (!all.isKnown) return 'The positions are unknown until a leader is elected.';
-      const lines = all.consumers.map((one) => row(one.name, whole.format(one.position), whole.format(one.lag)));
+      const lines = all.consumers.map((one) => row(one.name, one.owner || '–', whole.format(one.position), whole.format(one.lag)));
       lines.forEach((line, i) => line.lastElementChild.classList.toggle('behind', all.consumers[i].lag > 0));
       $('positions').tBodies[0].replaceChildren(...lines);
       if (all.count === 0) return 'No consumer has saved its position yet.';

@@ -75,7 +75,7 @@ export function consumersTab(view, topic) {
     title: 'Positions saved by Proglog clients',
     sortParameter: 'sort-positions',
     empty: '',
-    columns: [{ name: 'consumer', value: (one) => one.name }, numbers('partitions', 'partitions'), numbers('lag', 'lag', lag)],
+    columns: [{ name: 'consumer', value: (one) => one.name }, { name: 'owner', value: (one) => one.owner || '–' }, numbers('partitions', 'partitions'), numbers('lag', 'lag', lag)],
   });
   report(view.root.appendChild(make('output')), async () => {
     const { consumers, isPartial, count } = await get(`${topicPath(topic.name)}/positions`, view.signal);

@@ -11,8 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
-import proglog.cluster.v1.ClusterGrpc;
-import proglog.cluster.v1.SavePositionRequest;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedNode;
 import proglog.loadbalance.Proglog;
@@ -54,8 +52,6 @@ final class AbsentOldNodeTest {
                 joinAndFail(agents, client);
                 var hold = SetHoldRequest.newBuilder().setMillis(60_000).build();
 
-                savePositions(client, 1001); // the last would name its holder, in format 8
-
                 assertThat(isBornWithALeader(agents, client, "before")).isFalse();
                 assertThatThrownBy(() -> ExpiryGrpc.newBlockingStub(client.channel()).setHold(hold))
                         .hasMessageContainingAll("old is of an earlier", "rebalance --without old");
@@ -94,15 +90,6 @@ final class AbsentOldNodeTest {
     private static void awaitVoters(TestAgents agents, int count) {
         UPGRADED.forEach(
                 name -> Background.until(() -> agents.agent(name).log().nodes().size() == count));
-    }
-
-    private static void savePositions(Proglog client, int count) {
-        var cluster = ClusterGrpc.newBlockingStub(client.channel());
-        for (int number = 0; number < count; number++) {
-            var _ =
-                    cluster.savePosition(
-                            SavePositionRequest.newBuilder().setName("reader-" + number).build());
-        }
     }
 
     private static boolean isBornWithALeader(TestAgents agents, Proglog client, String topic)

@@ -252,7 +252,9 @@ final class NamedLogsTest {
         try (MessageConsumer billing = log.consumer("billing")) {
             assertThat(billing.next().message()).isEqualTo(Message.of("1"));
         }
-        String lag = "proglog_consumer_lag{proglog_consumer=\"billing\",proglog_log=\"read\"} 2.0";
+        String lag =
+                "proglog_consumer_lag{proglog_consumer=\"billing\",proglog_log=\"read\",proglog_owner=\"root\"}"
+                    + " 2.0";
         Background.until(() ->
                 NODES.stream()
                         .anyMatch(node -> agents.admin(node, "/metrics").body().contains(lag)));

@@ -26,6 +26,8 @@ import proglog.Background;
 import proglog.Deadline;
 import proglog.cluster.v1.ClusterGrpc;
 import proglog.cluster.v1.SavePositionRequest;
+import proglog.consensus.PositionKey;
+import proglog.consensus.Positions;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.positions.PositionCommand;
 import proglog.loadbalance.Proglog;
@@ -44,7 +46,7 @@ import proglog.v1.Server;
 final class PositionSharesTest {
 
     private static final List<String> NODES = List.of("a", "b", "c");
-    private static final int UNCOUNTED = 1000; // the first names have no principal
+    private static final int SHARE = Positions.MAX_NAMES * 3 / 4;
     private static final int IN_FLIGHT = 250; // a leader rejects commands beyond 512
 
     private final List<ManagedChannel> channels = new ArrayList<>();
@@ -116,16 +118,22 @@ final class PositionSharesTest {
                 .forEach(window -> window.forEach(deadline::await));
     }
 
-    /// Saves the last uncounted names and the first counted ones, one of either on each node.
+    /// Fills the share of a program that has run before positions had owners, and ends that with a
+    /// name on each node.
     private static void assertCountsOnEachNode(ReplicatedLog leader, IntConsumer save) {
-        fill(leader, 0, UNCOUNTED - 3, 0);
+        fill(leader, 0, SHARE - 3, Holder.key("root"));
+        IntStream.range(SHARE - 3, SHARE).forEach(save);
 
-        IntStream.range(UNCOUNTED - 3, UNCOUNTED + 3).forEach(save);
-
-        assertThat(leader.positions().holders().values())
-                .filteredOn(key -> key != 0)
-                .hasSize(3)
-                .containsOnly(Holder.key("root"));
+        for (int number : List.of(SHARE, SHARE + 1, SHARE + 2)) {
+            assertThatThrownBy(() -> save.accept(number))
+                    .hasMessageContaining("names like 'job-#' of the principal 'root'");
+        }
+        save.accept(SHARE - 1);
+        save.accept(0); // it moves to its owner, and needs no room
+        assertThat(leader.positions().size()).isEqualTo(SHARE);
+        assertThat(leader.positions().applied().keySet())
+                .map(PositionKey::parse)
+                .contains(new PositionKey("job-0", "root"));
     }
 
     @Test
@@ -136,17 +144,7 @@ final class PositionSharesTest {
         for (ManagedChannel channel : channels) { // until then a follower cannot forward a call
             Background.until(() -> knowsTheLeaderOfOrders(channel));
         }
-        ReplicatedLog leader = leaderOfOrders();
-        assertCountsOnEachNode(leader, this::saveInOrders);
-        int share = UNCOUNTED + 9000 * 3 / 4;
-        fill(leader, UNCOUNTED + 3, share - 3, Holder.key("root"));
-        IntStream.range(share - 3, share).forEach(this::saveInOrders);
-
-        for (int number : List.of(share, share + 1, share + 2)) {
-            assertThatThrownBy(() -> saveInOrders(number))
-                    .hasMessageContaining("names like 'job-#' of the principal 'root'");
-        }
-        saveInOrders(share - 1);
+        assertCountsOnEachNode(leaderOfOrders(), this::saveInOrders);
     }
 
     @Test

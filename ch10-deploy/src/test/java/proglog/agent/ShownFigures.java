@@ -78,7 +78,7 @@ record ShownFigures(TestAgents agents, TestKafka kafka, String topic) {
                                 .lines()
                                 .filter(line -> line.matches("\\S+ +0 .*")))
                 .hasSize(2)
-                .allMatch(line -> line.endsWith(" " + lag));
+                .allMatch(line -> line.matches("(\\S+ +){3}%s +\\S+".formatted(lag)));
         for (String path :
                 List.of(
                         "group?name=" + topic,

@@ -269,7 +269,7 @@ final class TopicConsoleTest {
         new ConsumerOffsets(root.log("orders:1").values().channel()).reset("audit", 14);
 
         assertThat(send("root", get("/topics/orders/positions")))
-                .contains("[{\"name\":\"audit\",\"partitions\":2,\"lag\":11}]");
+                .contains("[{\"name\":\"audit\",\"partitions\":2,\"lag\":11,\"owner\":\"root\"}]");
     }
 
     @Test

@@ -152,9 +152,11 @@ final class LocalClusterTest {
         long next = Long.parseLong(end);
 
         assertThat(cli.run("positions").printed())
-                .isEqualTo("consumer  position  lag\nbilling   2         %s\n".formatted(next - 2));
+                .matches(
+                        "consumer  position  lag +owner\nbilling   2         %s +root\n"
+                                .formatted(next - 2));
         assertThat(cli.run("positions", "billing", "--reset", "next").printed())
-                .containsPattern("billing +%s +0\n".formatted(next));
+                .containsPattern("billing +%s +0 +root\n".formatted(next));
         assertThat(cli.run("positions", "bill").printed())
                 .isEqualTo("proglog: no consumer 'bill' has saved a position\n");
         assertThat(cli.run("positions", "billing", "--reset", "soon").exitCode()).isEqualTo(2);

@@ -151,8 +151,9 @@ final class PartitionCommandsTest {
         List<String> first = lines(consume + " --name me --follow --count 3");
         assertThat(lines(consume + " --name me")).hasSize(1).doesNotContainAnyElementsOf(first);
         assertThat(run("", "positions --topic keyed me --reset 2").exitCode()).isEqualTo(5);
-        assertThat(lines("positions --topic keyed")).endsWith("me 0 3 0", "me 1 1 0");
-        assertThat(lines("positions --topic keyed me --reset 1")).endsWith("me 0 1 2", "me 1 1 0");
+        assertThat(lines("positions --topic keyed")).endsWith("me 0 3 0 root", "me 1 1 0 root");
+        assertThat(lines("positions --topic keyed me --reset 1"))
+                .endsWith("me 0 1 2 root", "me 1 1 0 root");
         assertThat(lines("positions --topic keyed me --delete")).hasSize(2);
         assertThat(lines("w\nx\ny\nz\n", "produce --topic keyed --output ranges"))
                 .containsExactly("0 [3, 5)", "1 [1, 3)");
@@ -372,7 +373,7 @@ final class PartitionCommandsTest {
         assertThat(lines(consume + "--from 3 --count 1")).containsExactly("5");
         assertThat(lines(consume + "--since 1h")).containsExactly("2", "5", "7");
         assertThat(lines(consume + "--name me --count 2")).containsExactly("2", "5");
-        assertThat(lines("positions" + where).getLast()).endsWith(" 6 2");
+        assertThat(lines("positions" + where).getLast()).endsWith(" 6 2 root");
         assertThat(lines(consume + "--name me")).containsExactly("7");
 
         lines("positions me --reset 3" + where);

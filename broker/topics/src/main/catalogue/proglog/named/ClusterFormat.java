@@ -50,7 +50,8 @@ final class ClusterFormat {
     /// A rule's host may be a network. A node of the format before ignores such a rule.
     static final int NETWORKS = ALLOCATED_IDS;
 
-    /// A saved position names its holder, and an eviction of idempotent producers its principal.
+    /// An eviction of idempotent producers names its principal, and a saved position may name its
+    /// holder.
     static final int SHARES = ALLOCATED_IDS;
 
     /// The registry holds the [AgeClock].

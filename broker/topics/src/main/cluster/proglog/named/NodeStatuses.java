@@ -35,6 +35,7 @@ final class NodeStatuses {
     private final PeerNetwork network;
     private final Duration patience;
     private final ReportCalls calls;
+    private final OwnerGate owners;
     private final Map<String, Heard> latest = new ConcurrentHashMap<>(); // of nodes that are up
     private final Map<String, Long> heardNanos = new ConcurrentHashMap<>(); // of all
     private final BrokerAddresses addresses = new BrokerAddresses();
@@ -78,6 +79,7 @@ final class NodeStatuses {
         this.network = network;
         this.patience = patience;
         this.calls = new ReportCalls(self, network, own, this::store);
+        this.owners = new OwnerGate(this::members, calls);
     }
 
     void listen(Listener listener) {
@@ -273,6 +275,11 @@ final class NodeStatuses {
     /// The [ClusterFormat] that `node` has reported last, to this node or else to another one.
     Optional<Integer> format(String node) {
         return Optional.ofNullable(formats.get(node));
+    }
+
+    /// See [OwnerGate#keepsOwners].
+    boolean keepsOwners() {
+        return owners.keepsOwners();
     }
 
     /// The zone that each node has reported last, to this node or else to another one.

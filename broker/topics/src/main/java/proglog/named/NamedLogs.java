@@ -3,6 +3,7 @@ package proglog.named;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.Metadata;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -162,9 +163,9 @@ public final class NamedLogs implements AutoCloseable {
         Reconciler reconciler = parts.add(new Reconciler(node, replaceAfter), Reconciler::close);
         Routes started = new Routes(node, reconciler);
         routes = Optional.of(started);
-        DefaultLogService positions =
-                new DefaultLogService(defaultLog, new PositionRoom(node.registry()), nodes);
-        cluster = Optional.of(positions);
+        PositionOwners owners = new PositionOwners(started, rules);
+        DefaultLogService positions = new DefaultLogService(defaultLog, owners, nodes);
+        cluster = Optional.of(() -> ServerInterceptors.intercept(positions, owners));
         nodes.serve(new NodesService(started, positions));
         readiness = Optional.of(new Readiness(node, reconciler));
         PinnedSnapshots pinned = new PinnedSnapshots(started);
@@ -175,7 +176,7 @@ public final class NamedLogs implements AutoCloseable {
         new BackgroundWork(started, all, parts, clock).start(defaultLog, nodes, pinned, watch);
         var changes = new TopicChanges(started, Optional.of(new Combiner<>()));
         return new LogsService(
-                started, call -> new Administration(changes, rules, positions, call));
+                started, owners, call -> new Administration(changes, rules, positions, call));
     }
 
     /// The service `cluster.v1.Cluster` for clients of the default log, in which a follower

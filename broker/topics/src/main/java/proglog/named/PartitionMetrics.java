@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import proglog.CommitLogException;
 import proglog.OffsetRange;
 import proglog.VisibleText;
+import proglog.consensus.OwnedPositions;
+import proglog.consensus.PositionKey;
 import proglog.consensus.ReplicatedLog;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.CopyReport;
@@ -29,6 +31,7 @@ final class PartitionMetrics {
 
     private static final AttributeKey<String> PARTITION = AttributeKey.stringKey("proglog.log");
     private static final AttributeKey<String> CONSUMER = AttributeKey.stringKey("proglog.consumer");
+    private static final AttributeKey<String> OWNER = AttributeKey.stringKey("proglog.owner");
     private static final AttributeKey<String> NODE = AttributeKey.stringKey("proglog.node");
     private static final AttributeKey<String> REASON = AttributeKey.stringKey("proglog.reason");
     private static final AttributeKey<String> CONFIG = AttributeKey.stringKey("proglog.config");
@@ -224,7 +227,7 @@ final class PartitionMetrics {
 
     private void measureGroups(String partition, LaggingGroups groups, boolean isShown) {
         for (LaggingGroups.Entry one : groups.in(partition)) {
-            String consumer = GroupStore.PREFIX + one.group();
+            PositionKey consumer = new PositionKey(GroupStore.PREFIX + one.group(), "");
             record(partition, consumer, one.position(), one.row().lag(), isShown);
         }
     }
@@ -300,7 +303,14 @@ final class PartitionMetrics {
             return;
         }
         try {
-            Map<String, Long> positions = log.positions().applied();
+            Map<PositionKey, Long> positions =
+                    OwnedPositions.list(log.positions().applied()).stream()
+                            .filter(one -> !one.isReplaced())
+                            .collect(
+                                    Collectors.toMap(
+                                            OwnedPositions.Entry::key,
+                                            OwnedPositions.Entry::offset,
+                                            Math::min));
             OffsetRange held = log.offsets();
             positions.entrySet().stream()
                     .sorted(Map.Entry.comparingByValue())
@@ -314,13 +324,20 @@ final class PartitionMetrics {
         }
     }
 
+    // A client has chosen the name, and the page may be read in a terminal.
+    private static Attributes labels(String partition, PositionKey key) {
+        Attributes named =
+                Attributes.of(PARTITION, partition, CONSUMER, VisibleText.line(key.name()));
+        return key.hasOwner()
+                ? named.toBuilder().put(OWNER, VisibleText.line(key.owner())).build()
+                : named;
+    }
+
     // Of a partition that is not shown, only the consumers that lag.
     private void record(
-            String partition, String name, long at, Optional<Long> records, boolean isShown) {
+            String partition, PositionKey key, long at, Optional<Long> records, boolean isShown) {
         if (isShown || records.orElse(0L) > 0) {
-            // A client has chosen the name, and the page may be read in a terminal.
-            Attributes consumer =
-                    Attributes.of(PARTITION, partition, CONSUMER, VisibleText.line(name));
+            Attributes consumer = labels(partition, key);
             position.record(at, consumer);
             records.ifPresent(known -> lag.record(known, consumer));
         }

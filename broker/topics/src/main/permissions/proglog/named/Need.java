@@ -70,8 +70,8 @@ public enum Need {
             """,
             on(RESOURCE_TOPIC, OPERATION_WRITE)),
 
-    /// Reads records, or reads or changes a position in them. The console's page shows records of
-    /// the default log.
+    /// Reads records, reads positions, or changes its own. The console's page shows records of the
+    /// default log.
     CONSUME(
             """
             Fetch DescribeProducers OffsetCommit OffsetDelete TxnOffsetCommit
@@ -164,6 +164,17 @@ public enum Need {
             "logs.v1.Logs/{DeleteLog,TrimLog,RecoverLog}",
             on(RESOURCE_CLUSTER, OPERATION_ALTER),
             inFile(RESOURCE_GROUP, Action.MANAGE, OPERATION_DELETE)),
+
+    /// Acts on a position in a topic that is not its own.
+    MANAGE_POSITIONS(
+            "logs.v1.Logs/{SavePosition,GetPosition,ListPositions,DeletePosition}",
+            byAction(RESOURCE_TOPIC, Action.MANAGE, OPERATION_ALTER),
+            on(RESOURCE_CLUSTER, OPERATION_ALTER)),
+
+    /// The same in the default log, which has no action `manage`.
+    MANAGE_DEFAULT_POSITIONS(
+            "cluster.v1.Cluster/{SavePosition,GetPosition} logs.v1.Logs/DeletePosition",
+            on(RESOURCE_CLUSTER, OPERATION_ALTER)),
 
     /// Learns of a group, its members and its offsets.
     SEE_GROUP(

@@ -2,17 +2,17 @@ package proglog.named;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.grpc.BindableService;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import proglog.security.PrincipalName;
-import proglog.security.Subject;
+import io.grpc.ServerInterceptors;
 
-/// Tells a replica's service the principal of its client, who may have called another node. That
-/// principal decides no permission, but only whose share the call uses. Thread-safe.
+/// Tells a replica's service whose position a call is about. The node that the client has called
+/// has decided that, and has checked the permission. Thread-safe.
 final class CallPrincipal implements ServerInterceptor {
 
     private static final Metadata.Key<byte[]> HEADER =
@@ -20,15 +20,10 @@ final class CallPrincipal implements ServerInterceptor {
     private static final Context.Key<String> CURRENT =
             Context.keyWithDefault("proglog.principal", "");
 
-    /// The principal of a call on the port for clients; empty without TLS.
-    static String ofClient() {
-        return Subject.current().map(PrincipalName::whole).orElse("");
-    }
-
-    /// The headers with which a replica gets that call. They have nothing that the client has sent.
-    static Metadata headers() {
+    /// The headers with which a replica gets a call. They have nothing that the client has sent.
+    static Metadata headers(String principal) {
         Metadata headers = new Metadata();
-        headers.put(HEADER, ofClient().getBytes(UTF_8));
+        headers.put(HEADER, principal.getBytes(UTF_8));
         return headers;
     }
 
@@ -36,6 +31,11 @@ final class CallPrincipal implements ServerInterceptor {
     /// on.
     static String current() {
         return CURRENT.get();
+    }
+
+    /// `service`, whose handlers can ask for the [#current] principal.
+    static BindableService tell(BindableService service) {
+        return () -> ServerInterceptors.intercept(service, new CallPrincipal());
     }
 
     @Override

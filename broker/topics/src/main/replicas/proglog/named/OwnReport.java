@@ -110,6 +110,7 @@ final class OwnReport {
                 NodeReport.newBuilder()
                         .setRoomBytes(node.disk().room())
                         .setFormat(ClusterFormat.OWN)
+                        .setKnowsOwners(true)
                         .putAllKnownFormats(node.gate().knownFormats())
                         .setMaxCopies(node.maxReplicas())
                         .setZone(node.zone())

@@ -1,7 +1,6 @@
 package proglog.named;
 
 import io.grpc.stub.StreamObserver;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import proglog.LogUnavailableException;
@@ -20,20 +19,18 @@ import proglog.loadbalance.ClusterService;
 /// consumer groups. Thread-safe.
 final class PositionsService extends ClusterGrpc.ClusterImplBase {
 
-    private final ReplicatedLog log;
     private final PositionRoom room;
     private final ClusterService own;
     private final Supplier<Map<String, Long>> ofGroups;
 
     PositionsService(ReplicatedLog log, PositionRoom room, Supplier<Map<String, Long>> ofGroups) {
-        this.log = log;
         this.room = room;
         this.own = new ClusterService(log);
         this.ofGroups = ofGroups;
     }
 
     /// Returns `name`, unless it is that of a group's position.
-    static String ofConsumer(String name) {
+    private static String ofConsumer(String name) {
         if (name.startsWith(GroupStore.PREFIX)) {
             throw new IllegalArgumentException(
                     "a name that begins with '%s' is that of a consumer group: reset it with proglog positions --reset, or delete it with kafka-consumer-groups"
@@ -53,12 +50,7 @@ final class PositionsService extends ClusterGrpc.ClusterImplBase {
                     if (own.isStale(request)) {
                         return SavePositionResponse.newBuilder().setIsStale(true).build();
                     }
-                    room.save(
-                            log.positions(),
-                            principal,
-                            name,
-                            request.getOffset(),
-                            LogService.deadline());
+                    room.save(principal, name, request.getOffset(), LogService.deadline());
                     return SavePositionResponse.getDefaultInstance();
                 });
     }
@@ -66,7 +58,13 @@ final class PositionsService extends ClusterGrpc.ClusterImplBase {
     @Override
     public void getPosition(
             GetPositionRequest request, StreamObserver<GetPositionResponse> responses) {
-        own.getPosition(request, responses);
+        String principal = CallPrincipal.current();
+        Calls.respond(responses, () -> own.find(principal, request));
+    }
+
+    /// Deletes the position `name` for the principal of the current call.
+    void delete(String name) {
+        room.delete(CallPrincipal.current(), ofConsumer(name), LogService.deadline());
     }
 
     @Override
@@ -75,19 +73,17 @@ final class PositionsService extends ClusterGrpc.ClusterImplBase {
         Calls.respond(
                 responses,
                 () -> {
-                    Map<String, Long> all =
-                            new LinkedHashMap<>(log.positions().all(LogService.deadline()));
-                    var list = ListPositionsResponse.newBuilder();
+                    var list = own.list(CallPrincipal.current(), LogService.deadline()).toBuilder();
                     try {
-                        all.putAll(ofGroups.get());
+                        ofGroups.get()
+                                .forEach((name, offset) ->
+                                        list.addPositionsBuilder().setName(name).setOffset(offset));
                     } catch (LogUnavailableException failure) {
                         if (!request.getAcceptsOmission()) {
                             throw failure;
                         }
                         list.setOmission("consumer groups are left out: " + failure.getMessage());
                     }
-                    all.forEach((name, offset) ->
-                            list.addPositionsBuilder().setName(name).setOffset(offset));
                     return list.build();
                 });
     }

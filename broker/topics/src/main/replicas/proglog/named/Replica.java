@@ -149,7 +149,7 @@ final class Replica implements AutoCloseable {
                         values,
                         new PositionsService(
                                 log,
-                                new PositionRoom(node.registry()),
+                                new PositionRoom(log.positions(), node.reports()::keepsOwners),
                                 () -> node.groupPositions().apply(state)),
                         parts.add(node.network().group(values.group(state)), PeerNetwork::close));
             }
@@ -167,11 +167,11 @@ final class Replica implements AutoCloseable {
         CommitLog committed = new CommittedLog(records, partition);
         List<BindableService> services =
                 List.of(
-                        new ReplicaService(partition, values),
+                        CallPrincipal.tell(new ReplicaService(partition, values, positions)),
                         () -> guarded(records, false),
                         () -> IsolationServices.committed(guarded(committed, true)),
                         new IsolationServices(partition.transactions()),
-                        () -> ServerInterceptors.intercept(positions, new CallPrincipal()));
+                        CallPrincipal.tell(positions));
         services.forEach(group::serve);
         methods.put(values, Suppliers.memoize(() -> bind(services))); // most replicas get no call
     }

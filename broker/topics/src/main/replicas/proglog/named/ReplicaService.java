@@ -32,11 +32,13 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
     private final Partition partition;
     private final ReplicatedLog log;
     private final Values values;
+    private final PositionsService positions;
 
-    ReplicaService(Partition partition, Values values) {
+    ReplicaService(Partition partition, Values values, PositionsService positions) {
         this.partition = partition;
         this.log = partition.log();
         this.values = values;
+        this.positions = positions;
     }
 
     @Override
@@ -118,10 +120,7 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
         Calls.respond(
                 responses,
                 () -> {
-                    log.positions()
-                            .delete(
-                                    PositionsService.ofConsumer(request.getName()),
-                                    LogService.deadline());
+                    positions.delete(request.getName());
                     return DeletePositionResponse.getDefaultInstance();
                 });
     }

@@ -32,7 +32,6 @@ import proglog.logs.v1.ResetGroupRequest;
 import proglog.logs.v1.ResetGroupResponse;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.LogState;
-import proglog.named.v1.PositionChange;
 import proglog.security.Authorizer;
 import proglog.v1.GetServersRequest;
 import proglog.v1.GetServersResponse;
@@ -316,9 +315,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
                 responses,
                 () -> {
                     changes.requireAllUpgraded();
-                    defaultLog.change(
-                            PositionChange.newBuilder().setName(request.getName()).build(),
-                            LogService.deadline());
+                    defaultLog.delete(request.getName());
                     return DeletePositionResponse.getDefaultInstance();
                 });
     }

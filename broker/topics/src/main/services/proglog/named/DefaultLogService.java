@@ -21,6 +21,7 @@ import proglog.consensus.ReplicatedLog;
 import proglog.grpc.Failures;
 import proglog.grpc.LogService;
 import proglog.loadbalance.ClusterService;
+import proglog.logs.v1.LogsGrpc;
 import proglog.named.v1.NodesGrpc;
 import proglog.named.v1.PositionChange;
 
@@ -29,15 +30,16 @@ import proglog.named.v1.PositionChange;
 /// Thread-safe.
 final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
 
-    private final ReplicatedLog log;
+    private final PositionOwners owners;
     private final PositionRoom room;
     private final ClusterService own;
     private final PeerNetwork network;
 
     /// @param network the group on which nodes serve `named.v1.Nodes`
-    DefaultLogService(ReplicatedLog log, PositionRoom room, PeerNetwork network) {
-        this.log = log;
-        this.room = room;
+    DefaultLogService(ReplicatedLog log, PositionOwners owners, PeerNetwork network) {
+        this.owners = owners;
+        this.room =
+                new PositionRoom(log.positions(), owners.routes().node().reports()::keepsOwners);
         this.own = new ClusterService(log);
         this.network = network;
     }
@@ -45,19 +47,22 @@ final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
     /// Makes `change`, if this node leads.
     void changeHere(PositionChange change, Deadline deadline) {
         if (change.hasOffset()) {
-            room.save(
-                    log.positions(),
-                    change.getPrincipal(),
-                    change.getName(),
-                    change.getOffset(),
-                    deadline);
+            room.save(change.getPrincipal(), change.getName(), change.getOffset(), deadline);
         } else {
-            log.positions().delete(change.getName(), deadline);
+            room.delete(change.getPrincipal(), change.getName(), deadline);
         }
     }
 
+    /// Deletes the position `name` for the client of the current call.
+    void delete(String name) {
+        String owner = owners.ofCall("", LogsGrpc.getDeletePositionMethod());
+        change(
+                PositionChange.newBuilder().setName(name).setPrincipal(owner).build(),
+                LogService.deadline());
+    }
+
     /// Makes `change` on the leader.
-    void change(PositionChange change, Deadline deadline) {
+    private void change(PositionChange change, Deadline deadline) {
         try {
             changeHere(change, deadline);
         } catch (NotLeaderException refused) {
@@ -81,6 +86,7 @@ final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
         Calls.respond(
                 responses,
                 () -> {
+                    String owner = owners.ofCall("", ClusterGrpc.getSavePositionMethod());
                     if (own.isStale(request)) {
                         return SavePositionResponse.newBuilder().setIsStale(true).build();
                     }
@@ -88,7 +94,7 @@ final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
                             PositionChange.newBuilder()
                                     .setName(request.getName())
                                     .setOffset(request.getOffset())
-                                    .setPrincipal(CallPrincipal.ofClient())
+                                    .setPrincipal(owner)
                                     .build(),
                             LogService.deadline());
                     return SavePositionResponse.getDefaultInstance();
@@ -104,7 +110,9 @@ final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
     @Override
     public void getPosition(
             GetPositionRequest request, StreamObserver<GetPositionResponse> responses) {
-        own.getPosition(request, responses);
+        Calls.respond(
+                responses,
+                () -> own.find(owners.ofCall("", ClusterGrpc.getGetPositionMethod()), request));
     }
 
     @Override

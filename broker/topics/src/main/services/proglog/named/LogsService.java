@@ -6,6 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import java.util.Map;
@@ -24,7 +25,8 @@ import proglog.v1.LogGrpc;
 /// partition, on this node or on another; the others go to the [Administration]. Thread-safe.
 ///
 /// @param administration of the partition that a call names
-record LogsService(Routes routes, Function<Calls, Administration> administration)
+record LogsService(
+        Routes routes, PositionOwners owners, Function<Calls, Administration> administration)
         implements BindableService {
 
     // The service in which a replica has each method. The other methods are about the catalogue.
@@ -46,13 +48,16 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
     private static final Set<String> FOR_THE_LEADER =
             Set.of("ProduceStream", "SavePosition", "DeletePosition", "TrimLog");
 
+    private static final Set<String> ABOUT_POSITIONS =
+            Set.of("SavePosition", "GetPosition", "ListPositions", "DeletePosition");
+
     private static final Set<String> READS = Set.of("Consume", "ConsumeStream", "GetOffsets");
 
     @Override
     public ServerServiceDefinition bindService() {
         var service = ServerServiceDefinition.builder(LogsGrpc.getServiceDescriptor());
         LogsGrpc.getServiceDescriptor().getMethods().forEach(method -> add(service, method));
-        return service.build();
+        return ServerInterceptors.intercept(service.build(), owners);
     }
 
     private <Q, A> void add(
@@ -98,13 +103,16 @@ record LogsService(Routes routes, Function<Calls, Administration> administration
                                 .filter(leader -> !leader.name().equals(routes.node().name()))
                                 .isPresent();
         Optional<Replica> here = routes.here(partition).filter(_ -> !isElsewhere);
-        boolean usesShare = name.equals("SavePosition");
-        Metadata ofNode = usesShare ? CallPrincipal.headers() : new Metadata();
+        boolean hasOwner = ABOUT_POSITIONS.contains(name);
+        Metadata ofNode =
+                hasOwner
+                        ? CallPrincipal.headers(owners.ofCall(call.name(), method))
+                        : new Metadata();
         if (here.isPresent()) {
             var handler =
                     (ServerCallHandler<Q, A>)
                             here.get().method(there, call.values()).getServerCallHandler();
-            return usesShare ? (client, _) -> handler.startCall(client, ofNode) : handler;
+            return hasOwner ? (client, _) -> handler.startCall(client, ofNode) : handler;
         }
         var passed =
                 routes.to(partition, call.values().group(partition))

@@ -41,7 +41,7 @@ final class NeedTest {
         "logs/a, alter-configs, CONFIGURE_TOPIC",
         "logs/a, delete, DELETE_TOPIC DELETE_RECORDS",
         "logs/*, delete, DELETE_TOPIC DELETE_RECORDS",
-        "logs/a, alter, GROW_TOPIC MOVE_TOPIC RECOVER_PARTITION ABORT_IN_TOPIC",
+        "logs/a, alter, GROW_TOPIC MOVE_TOPIC RECOVER_PARTITION MANAGE_POSITIONS ABORT_IN_TOPIC",
         "groups/a, describe, SEE_GROUP",
         "groups/a, read, USE_GROUP",
         "groups/a, delete, DELETE_GROUP",

@@ -1,13 +1,35 @@
 package proglog.named;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class PositionRoomTest {
+
+    private static final List<String> STORED =
+            List.of("a\0owner=billing", "a\0owner=sink", "b\0owner=sink", "c\0owner=sink");
+
+    @Test
+    void aFullLogEvictsTheOldestIdleNameOfThePrincipalThatHasTheMost() {
+        assertThat(PositionRoom.toEvict(STORED, Set.of(), "sink")).isEqualTo(STORED.get(1));
+        assertThat(PositionRoom.toEvict(STORED, Set.of(), "billing")).isEqualTo(STORED.get(1));
+    }
+
+    @Test
+    void aPrincipalEvictsNoPositionOfOneThatHasFewer() {
+        Set<String> inUse = Set.copyOf(STORED.subList(1, 4));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> PositionRoom.toEvict(STORED, inUse, "sink"))
+                .withMessageContaining("the principal 'sink' has 3 of them");
+        assertThat(PositionRoom.toEvict(STORED, inUse, "billing")).isEqualTo(STORED.getFirst());
+    }
 
     @Test
     void aProgramThatMakesUpNamesLeavesRoomForOtherNamesAndOtherPrincipals() {

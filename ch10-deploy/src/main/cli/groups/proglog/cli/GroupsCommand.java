@@ -223,6 +223,7 @@ final class GroupsCommand extends ClientCommand {
         for (var move :
                 new PositionReset(
                                 GroupPositions.PREFIX + group.getName(),
+                                Optional.empty(),
                                 this::channel,
                                 this::changed)
                         .to(to, selected)) {

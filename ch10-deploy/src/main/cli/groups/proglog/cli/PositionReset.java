@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -22,10 +23,14 @@ import proglog.loadbalance.FanOut;
 /// a topic.
 ///
 /// @param consumer the name of a consumer, or of a group after [GroupPositions#PREFIX]
+/// @param owner of the position, if that is not this client; see [ConsumerOffsets#OWNER]
 /// @param channels gives the channel on which the position in a log is saved
 /// @param onChange runs after each position that is saved
 record PositionReset(
-        String consumer, Function<ClusterConnection, Channel> channels, Runnable onChange) {
+        String consumer,
+        Optional<String> owner,
+        Function<ClusterConnection, Channel> channels,
+        Runnable onChange) {
 
     /// For the help of `--reset`.
     static final String PLACES =
@@ -128,7 +133,10 @@ record PositionReset(
             return;
         }
         try {
-            new ConsumerOffsets(channels.apply(log.connection())).reset(consumer, position);
+            ConsumerOffsets offsets = new ConsumerOffsets(channels.apply(log.connection()));
+            owner.ifPresentOrElse(
+                    other -> offsets.reset(other, consumer, position),
+                    () -> offsets.reset(consumer, position));
         } catch (NotPermittedException denied) {
             throw denied;
         } catch (LogUnavailableException lost) {

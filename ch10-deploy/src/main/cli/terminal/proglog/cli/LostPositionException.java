@@ -4,6 +4,7 @@ import java.util.Optional;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.ShellCommand;
+import proglog.consensus.PositionKey;
 
 /// The log does not have the position of a consumer. The message says what to do about it.
 final class LostPositionException extends RuntimeException {
@@ -20,13 +21,22 @@ final class LostPositionException extends RuntimeException {
     /// The consumer `name` stands at the offset of `reason`, in the named `log` or the default one.
     static LostPositionException saved(
             Optional<String> log, String name, OffsetOutOfRangeException reason) {
+        return saved(log, new PositionKey(name, ""), reason);
+    }
+
+    /// The same for a consumer whose owner may be known.
+    static LostPositionException saved(
+            Optional<String> log, PositionKey consumer, OffsetOutOfRangeException reason) {
+        String name = consumer.name();
         boolean isBehind = reason.offset() < reason.range().first();
         String found =
                 isBehind
                         ? "retention or a trim has deleted the next %s offsets"
                                 .formatted(reason.range().first() - reason.offset())
                         : "that is past the end of the log, " + reason.range();
-        ShellCommand positions = ShellCommand.of("./proglog positions").argument(name);
+        ShellCommand named = ShellCommand.of("./proglog positions").argument(name);
+        ShellCommand positions =
+                consumer.hasOwner() ? named.option("--owner", consumer.owner()) : named;
         String hint =
                 log.map(one -> positions.option("--log", one))
                         .orElse(positions)

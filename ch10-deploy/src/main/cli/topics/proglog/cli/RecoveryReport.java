@@ -2,12 +2,13 @@ package proglog.cli;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OutcomeUnknownException;
 import proglog.ShellCommand;
+import proglog.cluster.v1.StoredPosition;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.ConsumerOffsets;
 import proglog.loadbalance.Proglog;
@@ -68,11 +69,21 @@ record RecoveryReport(Proglog cluster, String log, PrintWriter out) {
                                 + " committed offset beyond %1$s is moved back to %1$s")
                         .formatted(end));
         try {
-            Map<String, Long> all =
-                    new ConsumerOffsets(cluster.log(log).envelopes().channel()).all();
+            List<StoredPosition> all =
+                    new ConsumerOffsets(cluster.log(log).envelopes().channel())
+                            .list().getPositionsList().stream()
+                                    .filter(one -> !one.getIsReplaced())
+                                    .sorted(Comparator.comparing(StoredPosition::getName))
+                                    .toList();
             Table table = new Table("consumer", "position", "what happens");
-            all.forEach((name, position) ->
-                    table.add(List.of(name, String.valueOf(position), fate(name, position, end))));
+            for (StoredPosition one : all) {
+                table.add(
+                        List.of(
+                                one.getName()
+                                        + (one.getOwner().isEmpty() ? "" : " of " + one.getOwner()),
+                                String.valueOf(one.getOffset()),
+                                fate(one.getName(), one.getOffset(), end)));
+            }
             if (!all.isEmpty()) {
                 table.print(out);
             }

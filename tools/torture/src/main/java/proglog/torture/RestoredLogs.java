@@ -60,7 +60,10 @@ record RestoredLogs(Proglog client, RunFigures figures, Patience patience) {
                     .listPositions(ListPositionsRequest.getDefaultInstance())
                     .getPositionsList()
                     .stream()
-                    .collect(Collectors.toMap(StoredPosition::getName, StoredPosition::getOffset));
+                    .filter(position -> !position.getIsReplaced())
+                    .collect(
+                            Collectors.toMap(
+                                    StoredPosition::getName, StoredPosition::getOffset, Math::min));
         } catch (StatusRuntimeException _) {
             return Map.of();
         }

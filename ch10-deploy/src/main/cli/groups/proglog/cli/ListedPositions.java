@@ -1,0 +1,43 @@
+package proglog.cli;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import proglog.OffsetRange;
+import proglog.cluster.v1.ListPositionsResponse;
+import proglog.cluster.v1.StoredPosition;
+import proglog.consensus.PositionKey;
+
+/// The saved positions in one log.
+///
+/// @param replaced the positions without an owner whose name a principal has saved since
+/// @param caller the owner of the positions that this client saves
+/// @param there the offsets of the log
+record ListedPositions(
+        SelectedLog log,
+        Map<PositionKey, Long> offsets,
+        Set<PositionKey> replaced,
+        String caller,
+        OffsetRange there) {
+
+    static ListedPositions of(SelectedLog log, ListPositionsResponse list, OffsetRange there) {
+        Map<PositionKey, Long> offsets = new HashMap<>();
+        Set<PositionKey> replaced = new HashSet<>();
+        for (StoredPosition one : list.getPositionsList()) {
+            PositionKey key = new PositionKey(one.getName(), one.getOwner());
+            offsets.put(key, one.getOffset());
+            if (one.getIsReplaced()) {
+                replaced.add(key);
+            }
+        }
+        return new ListedPositions(log, offsets, replaced, list.getCaller(), there);
+    }
+
+    /// Where `consumer` continues: at its own position, or else at the one without an owner.
+    Optional<Long> of(PositionKey consumer) {
+        return Optional.ofNullable(offsets.get(consumer))
+                .or(() -> Optional.ofNullable(offsets.get(new PositionKey(consumer.name(), ""))));
+    }
+}
