@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -41,11 +42,15 @@ final class PartitionReader implements AutoCloseable {
     private @Nullable RuntimeException failure; // follows the buffer's records; has the same owner
     private long position;
     private volatile long end = Long.MAX_VALUE;
-    private volatile long saved; // the position that needs no saving
+    private volatile OptionalLong saved; // the position that the cluster has
     private Optional<Instant> lastTime = Optional.empty(); // of the last record taken
 
-    /// A reader that begins at `offset`, and is in `ready` whenever [#take] may be called.
-    PartitionReader(int partition, NamedLog log, long offset, Queue<PartitionReader> ready) {
+    /// Where a reader begins, and whether the cluster has that as the consumer's position.
+    record Start(long offset, boolean isSaved) {}
+
+    /// A reader that is in `ready` whenever [#take] may be called.
+    PartitionReader(int partition, NamedLog log, Start start, Queue<PartitionReader> ready) {
+        long offset = start.offset();
         long slack =
                 (Math.max(0, partition - WITHOUT_SLACK) * SLACK_STEP_MILLIS) % MAX_SLACK_MILLIS;
         this.partition = partition;
@@ -53,7 +58,7 @@ final class PartitionReader implements AutoCloseable {
         this.source = log.envelopes().consumer(offset, Optional.empty(), Duration.ofMillis(slack));
         this.ready = ready;
         this.position = offset;
-        this.saved = offset;
+        this.saved = start.isSaved() ? OptionalLong.of(offset) : OptionalLong.empty();
     }
 
     /// Starts to read. If records are due before an end, it waits briefly for the first ones, so
@@ -135,7 +140,7 @@ final class PartitionReader implements AutoCloseable {
     }
 
     boolean isUnsaved() {
-        return position != saved;
+        return !saved.equals(OptionalLong.of(position));
     }
 
     /// A task for any thread, which saves the present position under `name`, and returns it.
@@ -144,7 +149,7 @@ final class PartitionReader implements AutoCloseable {
         Optional<Instant> previous = lastTime;
         return () -> {
             new PositionsClient(log.envelopes().channel(), attempts).save(name, offset, previous);
-            saved = offset;
+            saved = OptionalLong.of(offset);
             return offset;
         };
     }

@@ -2,7 +2,9 @@ package proglog.loadbalance;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import proglog.Bytes;
+import proglog.loadbalance.PartitionReader.Start;
 
 /// All partitions of a topic, each of which is a [NamedLog]. It ends with its [Proglog].
 /// Thread-safe.
@@ -93,7 +95,11 @@ public final class Topic {
                 Optional.empty(),
                 attempts,
                 (partition, log) ->
-                        partition < starts.size() ? starts.get(partition) : log.offsets().first());
+                        new Start(
+                                partition < starts.size()
+                                        ? starts.get(partition)
+                                        : log.offsets().first(),
+                                false));
     }
 
     /// A consumer that starts each partition at the position that was last saved under
@@ -105,9 +111,11 @@ public final class Topic {
                 Optional.of(consumerName),
                 attempts,
                 (partition, log) -> {
-                    try (Consumer saved = log.envelopes().consumer(consumerName)) {
-                        return saved.position();
-                    }
+                    OptionalLong saved =
+                            new PositionsClient(log.envelopes().channel(), attempts)
+                                    .find(consumerName);
+                    return new Start(
+                            saved.orElseGet(() -> log.offsets().first()), saved.isPresent());
                 });
     }
 

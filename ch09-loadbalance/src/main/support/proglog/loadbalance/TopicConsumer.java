@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.loadbalance.PartitionReader.Start;
 
 /// Reads all partitions of a [Topic], with the guarantees of a [Consumer] in each. Not thread-safe,
 /// but any thread may close it.
@@ -29,7 +30,7 @@ public final class TopicConsumer implements AutoCloseable {
     private final KnownPartitions partitions;
     private final Optional<String> name;
     private final Attempts attempts;
-    private final BiFunction<Integer, NamedLog, Long> starts;
+    private final BiFunction<Integer, NamedLog, Start> starts;
     private final List<PartitionReader> readers = new CopyOnWriteArrayList<>();
     private final BlockingQueue<PartitionReader> ready = new LinkedBlockingQueue<>();
     private CompletableFuture<?> adding = CompletableFuture.allOf();
@@ -42,7 +43,7 @@ public final class TopicConsumer implements AutoCloseable {
             KnownPartitions partitions,
             Optional<String> name,
             Attempts attempts,
-            BiFunction<Integer, NamedLog, Long> starts) {
+            BiFunction<Integer, NamedLog, Start> starts) {
         this.partitions = partitions;
         this.name = name;
         this.attempts = attempts;
@@ -54,7 +55,7 @@ public final class TopicConsumer implements AutoCloseable {
             KnownPartitions partitions,
             Optional<String> name,
             Attempts attempts,
-            BiFunction<Integer, NamedLog, Long> starts) {
+            BiFunction<Integer, NamedLog, Start> starts) {
         TopicConsumer consumer = new TopicConsumer(partitions, name, attempts, starts);
         consumer.addReaders();
         return consumer;
@@ -170,9 +171,10 @@ public final class TopicConsumer implements AutoCloseable {
         return readers.stream().map(PartitionReader::position).toList();
     }
 
-    /// Commits the [#positions] that have changed, under this consumer's name. Each partition
-    /// stores its own position, so after a failure some may be saved; it is safe to call this
-    /// again.
+    /// Commits the [#positions] that the cluster does not have yet, under this consumer's name.
+    /// That includes the start of an unread partition, so the next consumer fails if retention has
+    /// deleted records there. Each partition stores its own position, so after a failure some may
+    /// be saved; it is safe to call this again.
     public void save() {
         String consumer =
                 name.orElseThrow(

@@ -115,6 +115,18 @@ final class PositionOwnersCommandTest {
     }
 
     @Test
+    void aConsumerLearnsOfDeletedRecordsInAPartitionWhereItHasReadNone() {
+        run(0, "topic create quiet --partitions 2");
+        run(0, "consume --topic quiet --name audit");
+        var lines = new ByteArrayInputStream("a\nb\nc\n".getBytes(UTF_8));
+        assertThat(cli.run(lines, "produce", "--log", "quiet:1").exitCode()).isZero();
+        run(0, "topic trim quiet --offset 2 --partitions 1 --yes");
+
+        assertThat(run(5, "consume --topic quiet --name audit").getLast())
+                .contains("is at position 0", "the next 2 offsets", "--log quiet:1");
+    }
+
+    @Test
     void theLongestNameCanBeTypedWhole() {
         String name = "n".repeat(255);
         consume(name + " --as billing --count 1");

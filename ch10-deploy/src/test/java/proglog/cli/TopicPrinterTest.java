@@ -96,6 +96,20 @@ final class TopicPrinterTest {
     }
 
     @Test
+    void aFollowerOfOnePartitionSavesItsStartBeforeARecordHasCome() throws InterruptedException {
+        node.add("empty");
+
+        try (var following =
+                Background.start(
+                        () -> node.rows(0, "consume --log empty --name n --follow --count 1"))) {
+            Background.until(() -> node.positions("empty").equals(Map.of("n", 0L)));
+            var _ = node.records("empty").append(Message.of("y").toEnvelope());
+
+            assertThat(following.result()).containsExactly("y");
+        }
+    }
+
+    @Test
     void aPositionPastTheEndNamesItsPartitionAndTheWayOut() {
         node.positions("t:1").put("billing", 2L);
 

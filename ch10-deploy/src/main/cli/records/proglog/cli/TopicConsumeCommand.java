@@ -153,6 +153,9 @@ final class TopicConsumeCommand extends ConsumeCommand {
             if (!LostPositionException.isInside(consumer.position(), there)) {
                 throw new OffsetOutOfRangeException(consumer.position(), there);
             }
+            if (options.follows()) {
+                consumer.save(); // the command may be ended before a record has come
+            }
             options.print(consumer, consumer.position(), readable, out, consumer::save);
         } catch (OffsetOutOfRangeException outside) {
             throw LostPositionException.saved(server.log(), saved, outside);
