@@ -249,6 +249,7 @@ final class PositionOwnersTest {
 
             root.of("").save(4); // as an earlier leader saves it, after a step back
             assertThat(root.find()).isEqualTo(4);
+            assertThat(ofOld.holders().values()).as("a holder needs format 8").containsOnly(0);
         }
     }
 }
