@@ -1,15 +1,17 @@
 package proglog.console;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import proglog.cluster.v1.StoredPosition;
 import proglog.consensus.PositionKey;
 import proglog.loadbalance.ConsumerOffsets;
+import proglog.named.PartitionFigures;
 
 /// The lag of the Proglog clients that have saved positions in a topic. Immutable.
 ///
@@ -22,43 +24,64 @@ record TopicPositions(List<Total> consumers, boolean isPartial, int count) {
     private static final int MAX_SHOWN = 100;
 
     /// @param partitions in how many partitions the consumer has a position
+    /// @param lag over all partitions of the topic
     /// @param owner its principal; empty if it has none
-    record Total(String name, int partitions, long lag, String owner) {
-        Total plus(Total other) {
-            return new Total(name, partitions + other.partitions, lag + other.lag, owner);
+    record Total(String name, int partitions, long lag, String owner) {}
+
+    /// The positions in one partition.
+    ///
+    /// @param current their keys, but for those without an owner that a principal has replaced
+    private record Saved(
+            Map<PositionKey, Long> offsets, List<PositionKey> current, LongUnaryOperator lags) {
+
+        Optional<Long> position(PositionKey key) {
+            return Optional.ofNullable(offsets.get(key))
+                    .or(() -> Optional.ofNullable(offsets.get(new PositionKey(key.name(), ""))));
+        }
+
+        long lag(PositionKey key) {
+            return lags.applyAsLong(position(key).orElse(PartitionFigures.NO_POSITION));
         }
     }
 
     static TopicPositions of(TopicLogs topic) {
-        Collection<Optional<List<Total>>> all =
+        Collection<Optional<Saved>> all =
                 TopicLogs.each(topic.numbers(), partition -> read(topic, partition)).values();
-        Map<PositionKey, Total> totals = new TreeMap<>();
-        all.stream()
-                .flatMap(Optional::stream)
-                .flatMap(List::stream)
-                .forEach(one ->
-                        totals.merge(new PositionKey(one.name(), one.owner()), one, Total::plus));
+        List<Saved> known = all.stream().flatMap(Optional::stream).toList();
+        List<PositionKey> consumers =
+                known.stream().flatMap(one -> one.current().stream()).distinct().sorted().toList();
         return new TopicPositions(
-                totals.values().stream()
+                consumers.stream()
+                        .map(key -> total(key, known))
                         .sorted(Comparator.comparingLong(Total::lag).reversed())
                         .limit(MAX_SHOWN)
                         .toList(),
-                all.contains(Optional.empty()),
-                totals.size());
+                known.size() < all.size(),
+                consumers.size());
     }
 
-    private static List<Total> read(TopicLogs topic, int partition) {
-        List<StoredPosition> saved =
-                new ConsumerOffsets(topic.channel(partition)).list().getPositionsList();
-        LongUnaryOperator lags = topic.outcomes(partition).lags(topic.reader(partition).offsets());
-        return saved.stream()
-                .filter(one -> !one.getIsReplaced() && !one.getName().startsWith(GROUP_PREFIX))
-                .map(one ->
-                        new Total(
-                                one.getName(),
-                                1,
-                                lags.applyAsLong(one.getOffset()),
-                                one.getOwner()))
-                .toList();
+    private static Total total(PositionKey key, List<Saved> partitions) {
+        return new Total(
+                key.name(),
+                (int) partitions.stream().filter(one -> one.position(key).isPresent()).count(),
+                partitions.stream().mapToLong(one -> one.lag(key)).sum(),
+                key.owner());
+    }
+
+    private static Saved read(TopicLogs topic, int partition) {
+        Map<PositionKey, Long> offsets = new HashMap<>();
+        List<PositionKey> current = new ArrayList<>();
+        for (StoredPosition one :
+                new ConsumerOffsets(topic.channel(partition)).list().getPositionsList()) {
+            PositionKey key = new PositionKey(one.getName(), one.getOwner());
+            offsets.put(key, one.getOffset());
+            if (!one.getIsReplaced() && !one.getName().startsWith(GROUP_PREFIX)) {
+                current.add(key);
+            }
+        }
+        return new Saved(
+                offsets,
+                current,
+                topic.outcomes(partition).lags(topic.reader(partition).offsets()));
     }
 }

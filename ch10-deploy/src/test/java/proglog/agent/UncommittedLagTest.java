@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
 import proglog.cli.TestCommands;
+import proglog.loadbalance.ConsumerOffsets;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.Retention;
@@ -91,9 +92,24 @@ final class UncommittedLagTest {
                         "orders 2 - 100 100 -");
         JsonNode shown = console("group?name=billing");
         assertThat(shown.at("/group/lag").asLong()).isEqualTo(208);
+        assertThat(run("positions --topic orders group:billing").lines())
+                .contains("group:billing 0 - 100", "group:billing 1 92 8", "group:billing 2 - 100");
         assertThat(shown.path("offsets").findValues("lag"))
                 .map(JsonNode::asLong)
                 .containsExactly(100L, 8L, 100L);
+    }
+
+    @Test
+    void aConsumerThatHasSavedInOnePartitionLagsInTheOthers() {
+        new ConsumerOffsets(root.log("orders:1").values().channel()).reset("audit", 92);
+
+        assertThat(series("lag", "audit")).containsExactlyInAnyOrder(100L, 8L, 100L);
+        assertThat(series("position", "audit")).containsExactlyInAnyOrder(-1L, 92L, -1L);
+        assertThat(run("positions --topic orders audit"))
+                .contains("audit 0 - 100", "audit 1 92 8", "audit 2 - 100");
+        assertThat(console("topics/orders/positions").findValues("lag"))
+                .map(JsonNode::asLong)
+                .containsExactly(208L);
     }
 
     @ParameterizedTest

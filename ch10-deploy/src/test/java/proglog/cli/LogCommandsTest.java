@@ -130,7 +130,7 @@ final class LogCommandsTest {
                         "billing|0|1|2",
                         "billing|1|-|1",
                         "group:g|0|3|0",
-                        "group:g|1|-|-");
+                        "group:g|1|-|1");
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import proglog.CommitLogException;
 import proglog.OffsetRange;
 import proglog.VisibleText;
-import proglog.consensus.OwnedPositions;
 import proglog.consensus.PositionKey;
 import proglog.consensus.ReplicatedLog;
 import proglog.named.v1.CatalogueState;
@@ -165,7 +164,8 @@ final class PartitionMetrics {
         limit.record(node.maxReplicas());
         node.gate().formats().forEach((name, its) -> format.record(its, Attributes.of(NODE, name)));
         measureDifferences(node);
-        measureConsumers(DEFAULT_LOG, defaultLog, Long.MAX_VALUE, true);
+        var consumers = new ConsumerPositions(topic -> logs(topic, all), MAX_CONSUMERS);
+        measureConsumers(consumers, DEFAULT_LOG, defaultLog, Long.MAX_VALUE, true);
         if (!routes.reconciler().isCurrent()) {
             return;
         }
@@ -180,13 +180,20 @@ final class PartitionMetrics {
         Optional<LaggingGroups> groups = topics.ledGroups().map(store -> lagging(store, all));
         Idle idle = new Idle();
         for (LogState partition : partitions) {
-            boolean isShown = measure(partition, cluster, showsAll, idle);
+            boolean isShown = measure(partition, cluster, showsAll, idle, consumers);
             groups.ifPresent(lagging -> measureGroups(partition.getName(), lagging, isShown));
         }
         if (!showsAll) {
             leading.record(idle.leading, IDLE);
             size.record(idle.bytes, IDLE);
         }
+    }
+
+    private List<ReplicatedLog> logs(String topic, CatalogueState all) {
+        return PartitionNames.partitions(topic, all.getLogsMap()).stream()
+                .flatMap(partition -> routes.reconciler().open(partition).stream())
+                .map(Replica::log)
+                .toList();
     }
 
     private void measureDifferences(ReplicaContext node) {
@@ -233,7 +240,12 @@ final class PartitionMetrics {
     }
 
     // Returns whether the partition has all its series.
-    private boolean measure(LogState partition, List<?> cluster, boolean showsAll, Idle idle) {
+    private boolean measure(
+            LogState partition,
+            List<?> cluster,
+            boolean showsAll,
+            Idle idle,
+            ConsumerPositions consumers) {
         NodeStatuses reports = routes.node().reports();
         PartitionActivity activity =
                 activities.computeIfAbsent(partition.getId(), _ -> new PartitionActivity());
@@ -265,6 +277,7 @@ final class PartitionMetrics {
         }
         traffic.record(replica.partition().traffic(), name, isShown);
         measureConsumers(
+                consumers,
                 partition.getName(),
                 replica.log(),
                 replica.partition().transactions().committedEnd().orElse(Long.MAX_VALUE),
@@ -298,22 +311,21 @@ final class PartitionMetrics {
 
     // Only on the leader, so that each consumer has one series.
     private void measureConsumers(
-            String name, ReplicatedLog log, long committedEnd, boolean isShown) {
+            ConsumerPositions consumers,
+            String name,
+            ReplicatedLog log,
+            long committedEnd,
+            boolean isShown) {
         if (!log.consensus().leadership().isSelf()) {
             return;
         }
         try {
-            Map<PositionKey, Long> positions =
-                    OwnedPositions.list(log.positions().applied()).stream()
-                            .filter(one -> !one.isReplaced())
-                            .collect(
-                                    Collectors.toMap(
-                                            OwnedPositions.Entry::key,
-                                            OwnedPositions.Entry::offset,
-                                            Math::min));
+            Map<PositionKey, Long> positions = consumers.in(name, log);
             OffsetRange held = log.offsets();
             positions.entrySet().stream()
-                    .sorted(Map.Entry.comparingByValue())
+                    .sorted(
+                            Map.Entry.<PositionKey, Long>comparingByValue()
+                                    .thenComparing(Map.Entry.comparingByKey()))
                     .limit(MAX_CONSUMERS)
                     .forEach(one -> {
                         long records = PartitionFigures.lag(one.getValue(), held, committedEnd);

@@ -24,6 +24,7 @@ import proglog.grpc.WaitNotice;
 import proglog.loadbalance.ConsumerOffsets;
 import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Logs;
+import proglog.named.PartitionFigures;
 
 /// `proglog positions`: lists how far each consumer has read, and resets or deletes one.
 @Command(
@@ -276,13 +277,9 @@ final class PositionsCommand extends ClientCommand {
         }
     }
 
-    // Without a position, a consumer starts at the first record, and a group where its members
-    // choose.
     private static String lag(PositionKey consumer, ListedPositions saved, Lags lags) {
-        Optional<Long> position = saved.of(consumer);
-        return consumer.name().startsWith(GroupPositions.PREFIX) && position.isEmpty()
-                ? "-"
-                : String.valueOf(lags.of(saved.log().name(), position.orElse(0L), saved.there()));
+        long position = saved.of(consumer).orElse(PartitionFigures.NO_POSITION);
+        return String.valueOf(lags.of(saved.log().name(), position, saved.there()));
     }
 
     private void warnIfLost(PositionKey consumer, ListedPositions saved) {
