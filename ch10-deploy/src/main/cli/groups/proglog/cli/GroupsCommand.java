@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import proglog.ShellCommand;
 import proglog.StandardOutput;
 import proglog.VisibleText;
 import proglog.agent.Spelling;
@@ -194,7 +195,7 @@ final class GroupsCommand extends ClientCommand {
         }
         perform(
                 "the deletion of " + what,
-                "groups",
+                ShellCommand.of("./proglog groups"),
                 partitions.isEmpty()
                         ? () -> logs.deleteGroup(name)
                         : () -> logs.deleteGroupOffsets(name, partitions));
