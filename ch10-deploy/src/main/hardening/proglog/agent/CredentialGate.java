@@ -1,24 +1,19 @@
 package proglog.agent;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import proglog.Bytes;
+import proglog.console.HealthOutline;
 import proglog.console.Sender;
 import proglog.http.Filter;
 import proglog.http.Handler;
 import proglog.http.Request;
 import proglog.http.Response;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Finds the credential of a request on the admin port, and hands the request to `acl` if it has
 /// one. A client's address is no credential, unless `admin-trust-local` is on. Immutable.
 ///
-/// A request without a credential gets the console's static files, and learns which health checks
-/// pass, but not why one fails: the reasons name partitions.
+/// A request without a credential gets the console's static files, and the [HealthOutline].
 record CredentialGate(AdminPlace place, Filter acl) implements Filter {
 
     private static final Set<String> HEALTH = Set.of("/health/live", "/health/ready");
@@ -40,7 +35,7 @@ record CredentialGate(AdminPlace place, Filter acl) implements Filter {
         Optional<Response> response = admitted(request).map(one -> acl.apply(one, next));
         return isHealth
                 ? response.filter(one -> one.status() != 403)
-                        .orElseGet(() -> withoutReasons(next.handle(request)))
+                        .orElseGet(() -> HealthOutline.of(next.handle(request)))
                 : response.orElseGet(() -> challenge(request));
     }
 
@@ -66,14 +61,6 @@ record CredentialGate(AdminPlace place, Filter acl) implements Filter {
         boolean isRedirect =
                 path.equals("/") && request.query().isEmpty() && request.body().isEmpty();
         return READING.contains(request.method()) && (isRedirect || PAGE.matcher(path).matches());
-    }
-
-    private static Response withoutReasons(Response health) {
-        JsonNode report = JsonMapper.shared().readTree(health.body().toUtf8());
-        for (JsonNode check : report.path("checks")) {
-            ((ObjectNode) check).retain(List.of("name", "status"));
-        }
-        return Response.json(health.status(), Bytes.utf8(report.toString()));
     }
 
     private static Response challenge(Request request) {

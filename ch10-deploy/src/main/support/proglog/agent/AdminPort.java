@@ -5,6 +5,7 @@ import java.util.List;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.node.NodeWiring;
 import proglog.console.Console;
+import proglog.console.RefusalPage;
 import proglog.console.SettingView;
 import proglog.http.Filter;
 import proglog.named.StoredAccess;

@@ -60,8 +60,7 @@ final class CommonSettings {
         Map<String, String> texts = new HashMap<>();
         values.forEach((setting, value) -> texts.put(setting.key(), value.toString()));
         // Not under the setting's own key: there a node of an earlier version reports its default
-        // of
-        // a week, which is no mistake of the operator.
+        // of a week, which is no mistake of the operator.
         if (config.kafka().isPresent()) {
             long minutes = config.offsetsRetention().toMinutes();
             texts.put(

@@ -18,6 +18,7 @@ import proglog.consensus.ReplicatedLogConfig;
 import proglog.consensus.jraft.JRaftConsensus;
 import proglog.consensus.node.NodeChecks;
 import proglog.consensus.positions.PositionCommand;
+import proglog.console.RefusalPage;
 import proglog.console.SettingView;
 import proglog.grpc.LogServer;
 import proglog.grpc.Parts;

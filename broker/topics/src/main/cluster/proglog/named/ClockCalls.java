@@ -1,15 +1,8 @@
 package proglog.named;
 
-import com.google.protobuf.Empty;
 import io.grpc.BindableService;
-import io.grpc.CallOptions;
 import io.grpc.Context;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.grpc.protobuf.ProtoUtils;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,20 +15,15 @@ import proglog.Deadline;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerNetwork;
 import proglog.named.ClusterTime.Poll;
+import proglog.named.v1.ClockGrpc;
+import proglog.named.v1.ReadClockRequest;
+import proglog.named.v1.ReadClockResponse;
 
 /// Asks the other nodes for their clocks. It is no part of the reports, which a cluster without
 /// topics does not exchange. Thread-safe.
 record ClockCalls(ClusterNode self, PeerNetwork network) implements ClusterClock.Peers {
 
     private static final Duration BEYOND_MAJORITY = Duration.ofSeconds(1);
-    private static final String SERVICE = "named.v1.Clock";
-    private static final MethodDescriptor<Empty, ClockReading> READ =
-            MethodDescriptor.newBuilder(
-                            ProtoUtils.marshaller(Empty.getDefaultInstance()),
-                            ClockReading.MARSHALLER)
-                    .setType(MethodDescriptor.MethodType.UNARY)
-                    .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Read"))
-                    .build();
 
     private sealed interface Response {}
 
@@ -47,15 +35,18 @@ record ClockCalls(ClusterNode self, PeerNetwork network) implements ClusterClock
 
     /// The other end, which tells the `own` reading. An earlier version does not have it.
     static BindableService service(Supplier<ClockReading> own) {
-        ServerCalls.UnaryMethod<Empty, ClockReading> read =
-                (_, response) -> {
-                    response.onNext(own.get());
-                    response.onCompleted();
-                };
-        return () ->
-                ServerServiceDefinition.builder(SERVICE)
-                        .addMethod(READ, ServerCalls.asyncUnaryCall(read))
-                        .build();
+        return new ClockGrpc.ClockImplBase() {
+            @Override
+            public void read(ReadClockRequest request, StreamObserver<ReadClockResponse> response) {
+                ClockReading reading = own.get();
+                response.onNext(
+                        ReadClockResponse.newBuilder()
+                                .setWallMillis(reading.wallMillis())
+                                .setExpectedMillis(reading.expectedMillis())
+                                .build());
+                response.onCompleted();
+            }
+        };
     }
 
     @Override
@@ -100,10 +91,12 @@ record ClockCalls(ClusterNode self, PeerNetwork network) implements ClusterClock
             long wallMillis,
             long askedNanos,
             BlockingQueue<Response> responses) {
-        StreamObserver<ClockReading> observer =
+        StreamObserver<ReadClockResponse> observer =
                 new StreamObserver<>() {
                     @Override
-                    public void onNext(ClockReading reading) {
+                    public void onNext(ReadClockResponse told) {
+                        var reading =
+                                new ClockReading(told.getWallMillis(), told.getExpectedMillis());
                         long took = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
                         responses.add(new Told(reading.whenAsked(wallMillis, took)));
                     }
@@ -119,11 +112,9 @@ record ClockCalls(ClusterNode self, PeerNetwork network) implements ClusterClock
                     @Override
                     public void onCompleted() {}
                 };
-        CallOptions options =
-                CallOptions.DEFAULT.withExecutor(Runnable::run).withDeadlineAfter(patience);
-        ClientCalls.asyncUnaryCall(
-                network.channel(node.raftAddress()).newCall(READ, options),
-                Empty.getDefaultInstance(),
-                observer);
+        ClockGrpc.newStub(network.channel(node.raftAddress()))
+                .withExecutor(Runnable::run)
+                .withDeadlineAfter(patience)
+                .read(ReadClockRequest.getDefaultInstance(), observer);
     }
 }

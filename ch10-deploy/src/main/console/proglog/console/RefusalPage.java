@@ -1,4 +1,4 @@
-package proglog.agent;
+package proglog.console;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -11,7 +11,7 @@ import proglog.http.Response;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Turns a rejection into a page that says what to do, if a browser is about to show it. Immutable.
-record RefusalPage() implements Filter {
+public record RefusalPage() implements Filter {
 
     private static final Set<Integer> REJECTED = Set.of(401, 403, 421);
     private static final String PAGE =
