@@ -27,7 +27,7 @@ record PolicyLine(AccessModel model, List<String> values) {
 
     private static final String UNCHECKED =
             "the model has patterns of its own, so this line is not checked: try it with proglog"
-                + " acl check";
+                    + " acl check";
 
     /// What the line does.
     ///

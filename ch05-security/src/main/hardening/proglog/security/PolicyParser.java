@@ -21,7 +21,7 @@ final class PolicyParser {
     private static final Logger logger = LoggerFactory.getLogger(PolicyParser.class);
     private static final String LITERAL_STAR =
             "a * in a subject is no pattern: write one line for each client, User:* for all of"
-                + " them, or CN=*.<domain> for a wildcard certificate";
+                    + " them, or CN=*.<domain> for a wildcard certificate";
 
     private final Path file;
     private final AccessModel model;

@@ -162,10 +162,10 @@ record TopicSettings(LogState partition) {
         if (!deletes() && (limit(wanted, AGE, 0) != 0 || limit(wanted, BYTES, 0) != 0)) {
             throw SettingRule.rejection(
                     "a limit of size or age needs delete in cleanup.policy: leave the limit out, or"
-                        + " also set "
+                            + " also set "
                             + (compacts()
                                     ? "cleanup.policy=compact,delete, which deletes even the latest"
-                                          + " record of a key"
+                                            + " record of a key"
                                     : "cleanup.policy=delete"));
         }
         for (String name : wanted.keySet()) {

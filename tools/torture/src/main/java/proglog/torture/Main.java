@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -67,7 +67,7 @@ public final class Main implements Callable<Integer> {
             paramLabel = "<dir>",
             description =
                     "A new or empty directory for the history and the server logs. By default these"
-                        + " files are kept only if a guarantee was violated.")
+                            + " files are kept only if a guarantee was violated.")
     private @Nullable Path keep;
 
     private final UnaryOperator<TortureSettings> change;
