@@ -6,20 +6,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import proglog.storage.PortableFiles;
 
 /// A node's data directory. Immutable.
 record DataDirectory(Path path) {
-
-    private static final Logger logger = LoggerFactory.getLogger(DataDirectory.class);
 
     /// Creates the directory if needed, closes it to other users, and checks that the node can
     /// write to it. The exception gives the reason in one sentence.
@@ -33,34 +25,13 @@ record DataDirectory(Path path) {
                             .formatted(path));
         }
         try {
-            boolean isNew = Files.notExists(path);
-            Files.createDirectories(path);
-            closeToOthers(isNew);
+            PrivateDirectory.create(path); // it holds records, and the hashes of passwords
             Files.delete(Files.createTempFile(path, "probe", ".tmp"));
         } catch (FileSystemException failure) {
             throw new IOException(
                     "the data directory %s cannot be written to: %s"
                             .formatted(path, reason(failure)),
                     failure);
-        }
-    }
-
-    // The files hold records and the hashes of passwords. A group that the operator or Kubernetes
-    // has given access keeps it, and only the owner can change a directory's mode.
-    private void closeToOthers(boolean isNew) {
-        try {
-            Set<PosixFilePermission> mode = new HashSet<>(Files.getPosixFilePermissions(path));
-            if (mode.removeAll(
-                    PosixFilePermissions.fromString(isNew ? "---rwxrwx" : "------rwx"))) {
-                Files.setPosixFilePermissions(path, mode);
-            }
-        } catch (UnsupportedOperationException _) {
-            // On Windows the directory inherits its ACL.
-        } catch (IOException failure) {
-            logger.info(
-                    "the data directory {} stays open to all users of this machine: {}",
-                    path,
-                    StartFailure.reason(failure));
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -64,6 +65,18 @@ final class ClusterFilesTest {
         succeed("certs", "--dir", cli.directory().certificates().toString());
         new KafkaClientFiles(cli.directory(), plan).write();
         put("node-0/data/log/0.store", "node-1/log", "acl/policy.csv", "console-token");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void otherUsersCannotReadTheServerLogsOrTheSettings() throws IOException {
+        Files.createDirectories(cluster);
+        Files.setPosixFilePermissions(cluster, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        new ClusterFiles(cli.directory()).claim();
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(cluster)))
+                .isEqualTo("rwxr-x---");
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import proglog.agent.PrivateDirectory;
 import proglog.storage.PortableFiles;
 
 /// Tells the files that Proglog has made in a local cluster's directory from all others, and
@@ -58,9 +59,10 @@ record ClusterFiles(ClusterDirectory directory) {
         mark();
     }
 
-    /// Notes that the directory is a cluster's.
+    /// Notes that the directory is a cluster's, and closes it to other users.
     void mark() throws IOException {
-        Files.createDirectories(directory.path());
+        // The server logs name topics and groups, and a setting may have a password.
+        PrivateDirectory.create(directory.path());
         Files.write(marker(), new byte[0]);
     }
 
