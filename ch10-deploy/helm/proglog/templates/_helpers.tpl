@@ -116,8 +116,8 @@ kafka-listeners: {{ include "proglog.plainProtocol" $root }}://:{{ . }}
 kafka-advertised-listeners: {{ include "proglog.plainProtocol" $root }}://{{ $name }}.{{ $domain }}:{{ . }}
 {{- end }}
 {{- if .kafka.usersSecretName }}
-{{- if not (or .kafka.enabled (include "proglog.plainPort" $root)) }}
-{{- fail "kafka.usersSecretName needs kafka.enabled or kafka.plain.enabled: passwords are for Kafka's clients" }}
+{{- if not (or .kafka.enabled (and (include "proglog.plainPort" $root) (eq (include "proglog.plainProtocol" $root) "SASL_PLAINTEXT"))) }}
+{{- fail "kafka.usersSecretName needs a listener that takes passwords: kafka.enabled, or kafka.plain with the protocol SASL_PLAINTEXT" }}
 {{- end }}
 users-file: /etc/proglog/users/users.scram
 {{- end }}

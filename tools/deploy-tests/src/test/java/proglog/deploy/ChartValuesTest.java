@@ -48,6 +48,7 @@ final class ChartValuesTest {
                 "extraEnv: [{name: A, value: 1}] | extraEnv",
                 "terminationGracePeriodSeconds: 3 | terminationGracePeriodSeconds",
                 "kafka: {usersSecretName: users} | kafka.enabled",
+                "kafka: {usersSecretName: users, plain: {enabled: true}} | SASL_PLAINTEXT",
                 "kafka: {plain: {enabled: true, protocol: SSL}} | protocol",
             })
     void refuses(String mistake, String named) {
