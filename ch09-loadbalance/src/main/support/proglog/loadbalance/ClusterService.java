@@ -148,6 +148,11 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
         answer(answers, () -> list(caller(), LogService.deadline()));
     }
 
+    /// All positions. It blocks.
+    public PositionList positions(Deadline deadline) {
+        return PositionList.of(list("", deadline));
+    }
+
     /// All positions, in a response to the principal `caller`. It blocks.
     public ListPositionsResponse list(String caller, Deadline deadline) {
         var response = ListPositionsResponse.newBuilder().setCaller(PositionKey.shortOwner(caller));

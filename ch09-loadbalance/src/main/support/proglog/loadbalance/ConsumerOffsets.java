@@ -13,9 +13,7 @@ import java.util.concurrent.TimeUnit;
 import proglog.Deadline;
 import proglog.cluster.v1.ClusterGrpc;
 import proglog.cluster.v1.ListPositionsRequest;
-import proglog.cluster.v1.ListPositionsResponse;
 import proglog.cluster.v1.SavePositionRequest;
-import proglog.cluster.v1.StoredPosition;
 import proglog.grpc.Failures;
 
 /// The committed offsets of all consumers, for a cluster's operators. Thread-safe.
@@ -51,43 +49,42 @@ public final class ConsumerOffsets {
     /// The same, but in a named log it leaves out Kafka's consumer groups while they cannot be
     /// read, and tells `omission` why. It retries a call that fails.
     public Map<String, Long> available(java.util.function.Consumer<String> omission) {
-        ListPositionsResponse list = listAvailable();
-        if (!list.getOmission().isEmpty()) {
-            omission.accept(list.getOmission());
+        PositionList list = listAvailable();
+        if (!list.omission().isEmpty()) {
+            omission.accept(list.omission());
         }
         return byName(list);
     }
 
     /// All positions with their owners.
-    public ListPositionsResponse list() {
+    public PositionList list() {
         return list(false);
     }
 
     /// The same, with the omission and the retries of [#available].
-    public ListPositionsResponse listAvailable() {
+    public PositionList listAvailable() {
         return new Attempts(Duration.ofSeconds(TIMEOUT_SECONDS))
                 .make(Deadline.never(), until -> list(true));
     }
 
-    private ListPositionsResponse list(boolean acceptsOmission) {
+    private PositionList list(boolean acceptsOmission) {
         try {
-            return calls().listPositions(
-                            ListPositionsRequest.newBuilder()
-                                    .setAcceptsOmission(acceptsOmission)
-                                    .build());
+            return PositionList.of(
+                    calls().listPositions(
+                                    ListPositionsRequest.newBuilder()
+                                            .setAcceptsOmission(acceptsOmission)
+                                            .build()));
         } catch (StatusRuntimeException failure) {
             throw Failures.of(failure);
         }
     }
 
-    private static Map<String, Long> byName(ListPositionsResponse list) {
+    private static Map<String, Long> byName(PositionList list) {
         Map<String, Long> byName = new TreeMap<>();
         Map<String, Long> own = new TreeMap<>();
-        for (StoredPosition one : list.getPositionsList()) {
-            if (!one.getIsReplaced()) {
-                (one.getOwner().equals(list.getCaller()) ? own : byName)
-                        .merge(one.getName(), one.getOffset(), Math::min);
-            }
+        for (PositionList.Entry one : list.current()) {
+            (one.owner().equals(list.caller()) ? own : byName)
+                    .merge(one.name(), one.offset(), Math::min);
         }
         byName.putAll(own);
         return byName;

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
@@ -314,7 +313,8 @@ public final class Logs {
 
     /// Deletes the Kafka consumer `group`, which must have no members, with its committed offsets.
     public void deleteGroup(String group) {
-        delete(DeleteGroupRequest.newBuilder().setGroup(group).build());
+        new DeleteGroupCall(calls, channel)
+                .run(DeleteGroupRequest.newBuilder().setGroup(group).build());
     }
 
     /// Deletes the offsets that `group` has committed in `logs`, all or none. No member of the
@@ -323,35 +323,8 @@ public final class Logs {
         if (logs.isEmpty()) {
             throw new IllegalArgumentException("name the logs whose offsets are to be deleted");
         }
-        delete(DeleteGroupRequest.newBuilder().setGroup(group).addAllLogs(logs).build());
-    }
-
-    private void delete(DeleteGroupRequest request) {
-        AtomicInteger attempts = new AtomicInteger();
-        try {
-            var unused =
-                    calls.change(
-                            channel,
-                            LogsGrpc.getDeleteGroupMethod(),
-                            () -> {
-                                attempts.incrementAndGet();
-                                return request;
-                            });
-        } catch (IllegalArgumentException | IllegalStateException rejected) {
-            Status.Code code = Status.fromThrowable(rejected).getCode();
-            if (code == Status.Code.UNIMPLEMENTED) {
-                throw new IllegalStateException(
-                        "the server runs an earlier version, which cannot delete groups or their"
-                                + " offsets: upgrade all nodes, or use kafka-consumer-groups",
-                        rejected);
-            }
-            // A retry does not find the group that an earlier attempt has deleted.
-            if (code != Status.Code.NOT_FOUND
-                    || attempts.get() == 1
-                    || request.getLogsCount() > 0) {
-                throw rejected;
-            }
-        }
+        new DeleteGroupCall(calls, channel)
+                .run(DeleteGroupRequest.newBuilder().setGroup(group).addAllLogs(logs).build());
     }
 
     /// The Kafka consumer groups on which this client has a permission, sorted by name.

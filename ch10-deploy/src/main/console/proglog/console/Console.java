@@ -120,10 +120,7 @@ public final class Console implements AutoCloseable {
         data.put("events", new EventStream(broadcaster));
         data.put(
                 "positions",
-                new PositionsRoute(
-                                deadline -> new ClusterService(log).list("", deadline),
-                                log,
-                                RecordOutcomes.NONE)
+                new PositionsRoute(new ClusterService(log)::positions, log, RecordOutcomes.NONE)
                         ::read);
         data.put(
                 "settings",

@@ -8,10 +8,9 @@ import java.util.function.LongUnaryOperator;
 import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
-import proglog.cluster.v1.ListPositionsResponse;
-import proglog.cluster.v1.StoredPosition;
 import proglog.http.Request;
 import proglog.http.Response;
+import proglog.loadbalance.PositionList;
 
 /// `GET /console/positions`: how far the consumers have read that saved their positions in the
 /// cluster. Thread-safe.
@@ -19,9 +18,7 @@ import proglog.http.Response;
 /// @param positions lists the saved positions
 /// @param log the log that the consumers read
 record PositionsRoute(
-        Function<Deadline, ListPositionsResponse> positions,
-        CommitLog log,
-        RecordOutcomes outcomes) {
+        Function<Deadline, PositionList> positions, CommitLog log, RecordOutcomes outcomes) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_SHOWN = 100;
@@ -50,18 +47,17 @@ record PositionsRoute(
         }
     }
 
-    private Consumers consumers(ListPositionsResponse list) {
-        List<StoredPosition> saved =
-                list.getPositionsList().stream().filter(one -> !one.getIsReplaced()).toList();
+    private Consumers consumers(PositionList list) {
+        List<PositionList.Entry> saved = list.current();
         LongUnaryOperator lags = outcomes.lags(log.offsets()); // later than the positions
         List<Position> most =
                 saved.stream()
                         .map(one ->
                                 new Position(
-                                        one.getName(),
-                                        one.getOffset(),
-                                        lags.applyAsLong(one.getOffset()),
-                                        one.getOwner()))
+                                        one.name(),
+                                        one.offset(),
+                                        lags.applyAsLong(one.offset()),
+                                        one.owner()))
                         .sorted(
                                 Comparator.comparingLong(Position::lag)
                                         .reversed()

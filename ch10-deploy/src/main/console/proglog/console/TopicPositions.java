@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
-import proglog.cluster.v1.StoredPosition;
 import proglog.consensus.PositionKey;
 import proglog.loadbalance.ConsumerOffsets;
+import proglog.loadbalance.PositionList;
 import proglog.named.PartitionFigures;
 
 /// The lag of the Proglog clients that have saved positions in a topic. Immutable.
@@ -71,11 +71,11 @@ record TopicPositions(List<Total> consumers, boolean isPartial, int count) {
     private static Saved read(TopicLogs topic, int partition) {
         Map<PositionKey, Long> offsets = new HashMap<>();
         List<PositionKey> current = new ArrayList<>();
-        for (StoredPosition one :
-                new ConsumerOffsets(topic.channel(partition)).list().getPositionsList()) {
-            PositionKey key = new PositionKey(one.getName(), one.getOwner());
-            offsets.put(key, one.getOffset());
-            if (!one.getIsReplaced() && !one.getName().startsWith(GROUP_PREFIX)) {
+        for (PositionList.Entry one :
+                new ConsumerOffsets(topic.channel(partition)).list().entries()) {
+            PositionKey key = new PositionKey(one.name(), one.owner());
+            offsets.put(key, one.offset());
+            if (!one.isReplaced() && !one.name().startsWith(GROUP_PREFIX)) {
                 current.add(key);
             }
         }

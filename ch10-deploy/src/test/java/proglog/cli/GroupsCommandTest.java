@@ -202,6 +202,18 @@ final class GroupsCommandTest {
     }
 
     @Test
+    void positionsFailsIfItLeavesTheGroupsOut() {
+        node.add("kafka:groups");
+        assertThat(node.rows(0, "positions")).contains("busy|t|1|2");
+
+        node.failures.put("ListGroups ", Status.FAILED_PRECONDITION);
+        TestCli.Result result = node.run("positions");
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.printed()).contains("consumer groups are left out");
+    }
+
+    @Test
     void thePositionsOfGroupsAreListedByGroup() {
         List<String> omissions = new ArrayList<>();
         try (Proglog cluster = node.connect()) {

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.InMemoryLog;
 import proglog.LogUnavailableException;
-import proglog.cluster.v1.ListPositionsResponse;
-import proglog.cluster.v1.StoredPosition;
 import proglog.http.Request;
 import proglog.http.Response;
+import proglog.loadbalance.PositionList;
+import proglog.loadbalance.PositionList.Entry;
 
 final class PositionsRouteTest {
 
@@ -20,14 +20,12 @@ final class PositionsRouteTest {
 
     private final InMemoryLog log = new InMemoryLog();
 
-    private static StoredPosition.Builder position(String name, long offset) {
-        return StoredPosition.newBuilder().setName(name).setOffset(offset);
+    private static Entry position(String name, long offset) {
+        return new Entry(name, "", offset, false);
     }
 
-    private static ListPositionsResponse list(StoredPosition.Builder... positions) {
-        var list = ListPositionsResponse.newBuilder();
-        List.of(positions).forEach(list::addPositions);
-        return list.build();
+    private static PositionList list(Entry... positions) {
+        return new PositionList(List.of(positions), "", "");
     }
 
     @Test
@@ -39,8 +37,8 @@ final class PositionsRouteTest {
                                 _ ->
                                         list(
                                                 position("a", 3),
-                                                position("b", 1).setOwner("shop"),
-                                                position("b", 0).setIsReplaced(true)),
+                                                new Entry("b", "shop", 1, false),
+                                                new Entry("b", "", 0, true)),
                                 log,
                                 RecordOutcomes.NONE)
                         .read(REQUEST);

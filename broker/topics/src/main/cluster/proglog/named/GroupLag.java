@@ -23,28 +23,29 @@ public record GroupLag(List<Row> rows) {
 
     /// The group in one partition.
     ///
+    /// @param figures the partition with its leader and offsets
     /// @param position the committed offset, if there is one
     /// @param member the id of the member to which the partition is assigned, if any
-    public record Row(LogInfo log, Optional<Long> position, Optional<String> member) {
+    public record Row(LogInfo figures, Optional<Long> position, Optional<String> member) {
 
         /// The partition's topic.
         public String topic() {
-            return PartitionNames.topic(log.getName());
+            return PartitionNames.topic(figures.getName());
         }
 
         /// Its index in that topic.
         public int partition() {
-            return PartitionNames.index(log.getName());
+            return PartitionNames.index(figures.getName());
         }
 
         /// Its end offset; empty while it has no leader.
         public Optional<Long> end() {
-            return PartitionFigures.leadersOffsets(log).map(OffsetRange::next);
+            return PartitionFigures.leadersOffsets(figures).map(OffsetRange::next);
         }
 
         /// The group's lag there; empty while it has no leader.
         public Optional<Long> lag() {
-            return PartitionFigures.lag(position.orElse(PartitionFigures.NO_POSITION), log);
+            return PartitionFigures.lag(position.orElse(PartitionFigures.NO_POSITION), figures);
         }
     }
 
@@ -68,11 +69,11 @@ public record GroupLag(List<Row> rows) {
         return new GroupLag(
                 topics.stream()
                         .flatMap(topic -> partitions.apply(topic).stream())
-                        .map(log ->
+                        .map(partition ->
                                 new Row(
-                                        log,
-                                        Optional.ofNullable(positions.get(log.getName())),
-                                        Optional.ofNullable(members.get(log.getName()))))
+                                        partition,
+                                        Optional.ofNullable(positions.get(partition.getName())),
+                                        Optional.ofNullable(members.get(partition.getName()))))
                         .toList());
     }
 

@@ -56,7 +56,7 @@ final class LaggingGroups {
                         && OffsetsRetention.lastUse(live.getGroup()).isBefore(abandonedBefore);
         for (GroupLag.Row row : GroupLag.of(group, this::figures).rows()) {
             NavigableSet<Entry> kept =
-                    byPartition.computeIfAbsent(row.log().getName(), _ -> new TreeSet<>(ORDER));
+                    byPartition.computeIfAbsent(row.figures().getName(), _ -> new TreeSet<>(ORDER));
             kept.add(new Entry(group.getName(), isAbandoned, row));
             if (kept.size() > most) {
                 kept.removeLast();

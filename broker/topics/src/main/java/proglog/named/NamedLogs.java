@@ -30,7 +30,6 @@ import proglog.consensus.ReplicatedLog;
 import proglog.consensus.jraft.JRaftGroups;
 import proglog.grpc.Parts;
 import proglog.grpc.ShownRecord;
-import proglog.loadbalance.Message;
 import proglog.logs.v1.ListGroupsRequest;
 import proglog.logs.v1.ListGroupsResponse;
 import proglog.logs.v1.ListLogsResponse;
@@ -358,12 +357,7 @@ public final class NamedLogs implements AutoCloseable {
 
     /// Decodes a record whose value is an envelope.
     public static ShownRecord opened(LogRecord envelope) {
-        Message message = Message.ofEnvelope(envelope.value());
-        return new ShownRecord(
-                new LogRecord(envelope.offset(), envelope.appendedAt(), message.value()),
-                message.key(),
-                message.headers(),
-                Message.timestampMillis(envelope.value()));
+        return EnvelopedLog.opened(envelope);
     }
 
     /// A channel to the [Backups] of `partition`; empty if the partition was deleted.

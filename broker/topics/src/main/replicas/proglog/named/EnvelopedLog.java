@@ -13,6 +13,7 @@ import proglog.Deadline;
 import proglog.LogCursor;
 import proglog.LogRecord;
 import proglog.OffsetRange;
+import proglog.grpc.ShownRecord;
 import proglog.loadbalance.Message;
 import proglog.named.Replica.Values;
 
@@ -92,4 +93,14 @@ record EnvelopedLog(CommitLog log, Values values) implements CommitLog {
 
     @Override
     public void close() {}
+
+    /// Decodes a record whose value is an envelope.
+    static ShownRecord opened(LogRecord envelope) {
+        Message message = Message.ofEnvelope(envelope.value());
+        return new ShownRecord(
+                new LogRecord(envelope.offset(), envelope.appendedAt(), message.value()),
+                message.key(),
+                message.headers(),
+                Message.timestampMillis(envelope.value()));
+    }
 }

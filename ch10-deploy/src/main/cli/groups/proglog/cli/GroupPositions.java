@@ -30,7 +30,7 @@ final class GroupPositions {
                 rows.add(
                         List.of(
                                 group.getName(),
-                                row.log().getName(),
+                                row.figures().getName(),
                                 GroupTables.text(row.position(), "-"),
                                 GroupTables.text(row.lag(), "?")));
             }

@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import proglog.OffsetRange;
-import proglog.cluster.v1.ListPositionsResponse;
-import proglog.cluster.v1.StoredPosition;
 import proglog.consensus.PositionKey;
+import proglog.loadbalance.PositionList;
 
 /// The saved positions in one log.
 ///
@@ -22,17 +21,17 @@ record ListedPositions(
         String caller,
         OffsetRange there) {
 
-    static ListedPositions of(SelectedLog log, ListPositionsResponse list, OffsetRange there) {
+    static ListedPositions of(SelectedLog log, PositionList list, OffsetRange there) {
         Map<PositionKey, Long> offsets = new HashMap<>();
         Set<PositionKey> replaced = new HashSet<>();
-        for (StoredPosition one : list.getPositionsList()) {
-            PositionKey key = new PositionKey(one.getName(), one.getOwner());
-            offsets.put(key, one.getOffset());
-            if (one.getIsReplaced()) {
+        for (PositionList.Entry one : list.entries()) {
+            PositionKey key = new PositionKey(one.name(), one.owner());
+            offsets.put(key, one.offset());
+            if (one.isReplaced()) {
                 replaced.add(key);
             }
         }
-        return new ListedPositions(log, offsets, replaced, list.getCaller(), there);
+        return new ListedPositions(log, offsets, replaced, list.caller(), there);
     }
 
     /// Where `consumer` continues: at its own position, or else at the one without an owner.

@@ -17,13 +17,13 @@ import picocli.CommandLine.Parameters;
 import proglog.OffsetOutOfRangeException;
 import proglog.StandardOutput;
 import proglog.VisibleText;
-import proglog.cluster.v1.ListPositionsResponse;
 import proglog.consensus.PositionKey;
 import proglog.grpc.NotPermittedException;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.ConsumerOffsets;
 import proglog.loadbalance.FanOut;
 import proglog.loadbalance.Logs;
+import proglog.loadbalance.PositionList;
 import proglog.named.PartitionFigures;
 
 /// `proglog positions`: lists how far each consumer has read, and resets or deletes one.
@@ -79,6 +79,7 @@ final class PositionsCommand extends ClientCommand {
     private boolean deletes;
 
     private final LogOptions server;
+    private boolean lacksGroups;
 
     PositionsCommand(LogOptions server) {
         super(server);
@@ -115,10 +116,17 @@ final class PositionsCommand extends ClientCommand {
         print(shown, all);
         if (!server.hasPartitions() && name.isEmpty() && owner.isEmpty()) {
             WaitNotice.waitFor("the positions of the consumer groups");
-            GroupPositions.of(cluster.cluster(), this::note).ifPresent(this::printAfter);
+            GroupPositions.of(cluster.cluster(), this::noteOmission).ifPresent(this::printAfter);
         }
         StandardOutput.requireWritten(out());
-        return ExitCode.OK;
+        boolean wantsGroups =
+                owner.isEmpty() && consumer.map(one -> isGroup(one, all.getFirst())).orElse(true);
+        return lacksGroups && wantsGroups ? ExitCode.SOFTWARE : ExitCode.OK;
+    }
+
+    private void noteOmission(String reason) {
+        lacksGroups = true;
+        note(reason);
     }
 
     private IllegalArgumentException unknown(String consumer) {
@@ -135,14 +143,14 @@ final class PositionsCommand extends ClientCommand {
                         log -> {
                             var _ = log.offsets(); // waits for a majority, and the next call
                             // does not
-                            ListPositionsResponse list =
+                            PositionList list =
                                     new ConsumerOffsets(channel(log.connection())).listAvailable();
-                            omissions.add(list.getOmission());
+                            omissions.add(list.omission());
                             // These offsets are later, so no position is ahead of them.
                             return ListedPositions.of(log, list, log.offsets());
                         });
         omissions.remove("");
-        omissions.forEach(this::note);
+        omissions.forEach(this::noteOmission);
         return all;
     }
 

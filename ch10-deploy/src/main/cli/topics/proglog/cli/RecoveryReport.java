@@ -8,9 +8,9 @@ import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OutcomeUnknownException;
 import proglog.ShellCommand;
-import proglog.cluster.v1.StoredPosition;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.ConsumerOffsets;
+import proglog.loadbalance.PositionList;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogInfo;
 
@@ -69,20 +69,18 @@ record RecoveryReport(Proglog cluster, String log, PrintWriter out) {
                                 + " committed offset beyond %1$s is moved back to %1$s")
                         .formatted(end));
         try {
-            List<StoredPosition> all =
+            List<PositionList.Entry> all =
                     new ConsumerOffsets(cluster.log(log).envelopes().channel())
-                            .list().getPositionsList().stream()
-                                    .filter(one -> !one.getIsReplaced())
-                                    .sorted(Comparator.comparing(StoredPosition::getName))
+                            .list().current().stream()
+                                    .sorted(Comparator.comparing(PositionList.Entry::name))
                                     .toList();
             Table table = new Table("consumer", "position", "what happens");
-            for (StoredPosition one : all) {
+            for (PositionList.Entry one : all) {
                 table.add(
                         List.of(
-                                one.getName()
-                                        + (one.getOwner().isEmpty() ? "" : " of " + one.getOwner()),
-                                String.valueOf(one.getOffset()),
-                                fate(one.getName(), one.getOffset(), end)));
+                                one.name() + (one.owner().isEmpty() ? "" : " of " + one.owner()),
+                                String.valueOf(one.offset()),
+                                fate(one.name(), one.offset(), end)));
             }
             if (!all.isEmpty()) {
                 table.print(out);
