@@ -40,20 +40,26 @@ record CommittedLog(CommitLog log, Partition partition) implements CommitLog {
     public LogRecord read(long offset, Consistency consistency, Deadline deadline) {
         OffsetRange there = committed(held(consistency, deadline));
         if (!there.contains(offset)) {
-            throw new OffsetOutOfRangeException(offset, there);
+            throw outOfRange(offset, there);
         }
         long compactedEnd = partition.compactedEnd();
         var aborted =
                 partition.transactions().committedFrom(offset, compactedEnd).abortedAt(offset);
         if (aborted.isPresent()) {
-            throw new OffsetOutOfRangeException(
-                    offset, new OffsetRange(aborted.get().next(), there.next()));
+            throw outOfRange(offset, new OffsetRange(aborted.get().next(), there.next()));
         }
         LogRecord record = log.read(offset, Consistency.LOCAL, deadline);
         if (partition.compactedEnd() < compactedEnd) {
             throw new LogUnavailableException("the compacted records were deleted meanwhile");
         }
         return record;
+    }
+
+    // Such a read does not reach `log`, which counts the other failures.
+    private OffsetOutOfRangeException outOfRange(long offset, OffsetRange there) {
+        var failure = new OffsetOutOfRangeException(offset, there);
+        partition.traffic().failed("read", failure);
+        return failure;
     }
 
     private OffsetRange held(Consistency consistency, Deadline deadline) {
