@@ -9,6 +9,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -99,6 +100,10 @@ public final class HttpServer implements AutoCloseable {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             listener.close().awaitUninterruptibly();
+            // A loop that shuts down rejects the accepted connections that it has yet to register.
+            for (EventExecutor loop : loops) {
+                loop.submit(() -> {}).awaitUninterruptibly(INTERRUPTED.toMillis());
+            }
             connections.stop(INTERRUPTED);
             loops.shutdownGracefully(0, INTERRUPTED.toMillis(), TimeUnit.MILLISECONDS)
                     .awaitUninterruptibly();
