@@ -43,6 +43,10 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
+      <artifactId>ch03-storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
       <artifactId>ch04-grpc</artifactId>
     </dependency>
     <dependency>
