@@ -47,7 +47,8 @@ record IssuedFiles(X509Certificate authority) {
     // The certificate is the proof for the other files, so it goes last.
     private void deleteIfIssued(Path folder, String name) throws IOException {
         if (read(folder.resolve(name + PEM)).filter(this::isIssued).isPresent()) {
-            for (String ending : List.of("-key.pem", "-keystore.pem", ".p12", PEM)) {
+            for (String ending :
+                    List.of("-key.pem", "-keystore.pem", ".p12", ".p12.password", PEM)) {
                 Files.deleteIfExists(folder.resolve(name + ending));
             }
         }
