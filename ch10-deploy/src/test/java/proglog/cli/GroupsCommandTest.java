@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
+import proglog.cluster.v1.ClusterGrpc;
+import proglog.cluster.v1.ListPositionsRequest;
+import proglog.cluster.v1.ListPositionsResponse;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.GroupInfo;
 
@@ -24,7 +28,11 @@ final class GroupsCommandTest {
     private final FakeNode node;
 
     GroupsCommandTest(@TempDir Path folder) throws IOException {
-        node = new FakeNode(folder).add("t", "a", "b", "c").add("t:1", "x").add("u", "y");
+        node =
+                new FakeNode(folder, new WithoutPositions())
+                        .add("t", "a", "b", "c")
+                        .add("t:1", "x")
+                        .add("u", "y");
         GroupInfo.Builder busy = GroupInfo.newBuilder().setName("busy").setState("Stable");
         busy.addMembersBuilder()
                 .setId("m1")
@@ -235,6 +243,16 @@ final class GroupsCommandTest {
                     .singleElement()
                     .asString()
                     .startsWith("consumer groups are left out");
+        }
+    }
+
+    /// The default log, in which no consumer has saved a position.
+    private static final class WithoutPositions extends ClusterGrpc.ClusterImplBase {
+        @Override
+        public void listPositions(
+                ListPositionsRequest request, StreamObserver<ListPositionsResponse> call) {
+            call.onNext(ListPositionsResponse.getDefaultInstance());
+            call.onCompleted();
         }
     }
 }

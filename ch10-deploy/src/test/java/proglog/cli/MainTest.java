@@ -85,7 +85,7 @@ final class MainTest {
             textBlock =
                     """
                     consume --folow | '--folow'; did you mean '--follow'?
-                    consume --form=3 | '--form=3'; did you mean '--from'?
+                    consume --form=3 | '--form'; did you mean '--from'?
                     log create a --partition 3 | '--partition'; did you mean '--partitions'?
                     log lsit | 'lsit'; did you mean 'list'?
                     log craete | unknown command 'craete'

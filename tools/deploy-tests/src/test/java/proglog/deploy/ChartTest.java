@@ -80,9 +80,14 @@ final class ChartTest {
     @EnumSource
     void aNodeUnderstandsItsSettings(ChartValues values) throws IOException {
         JsonNode files = config(values.in(scratch).render());
+        Path users = Files.createFile(scratch.resolve("users.scram")); // stands for the Secret
 
         for (String file : List.of("proglog-0.yaml", "proglog-2.yaml")) {
-            Path path = Files.writeString(scratch.resolve(file), files.path(file).asString());
+            String text =
+                    files.path(file)
+                            .asString()
+                            .replace("/etc/proglog/users/users.scram", users.toString());
+            Path path = Files.writeString(scratch.resolve(file), text);
             AgentConfig settings =
                     AgentConfig.of(
                             Configuration.read(

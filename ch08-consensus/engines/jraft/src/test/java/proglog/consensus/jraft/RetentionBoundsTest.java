@@ -170,9 +170,11 @@ final class RetentionBoundsTest {
 
     @Test
     void aRecordFromTheFutureIsAsOldAsItsFile() throws IOException {
+        Instant now = Instant.EPOCH.minus(Duration.ofHours(1)); // beyond what clocks may differ by
+        log.useClock(() -> now);
         log.append(List.of(Logs.data(1, 1, 1, 5_000, 60)));
         Path store = log.front().file().resolveSibling("00000000000000000001.store");
-        Files.setLastModifiedTime(store, FileTime.from(Instant.EPOCH));
+        Files.setLastModifiedTime(store, FileTime.from(now.minusSeconds(1)));
         limitAge(log, Duration.ofNanos(500));
 
         log.expire();
