@@ -30,9 +30,8 @@ record GroupEviction(Coordinator coordinator, GroupSource source) {
         Instant lastUse = store.clock().reached().minus(IDLE);
         List<String> surplus = store.surplus(Limits.GROUPS_BYTES, lastUse);
         int evicted = 0;
-        for (int from = 0; from < surplus.size(); from += GroupRemoval.AT_ONCE) {
-            int to = Math.min(surplus.size(), from + GroupRemoval.AT_ONCE);
-            evicted += evict(store, surplus.subList(from, to), lastUse);
+        for (List<String> names : GroupRemoval.inBatches(surplus)) {
+            evicted += evict(store, names, lastUse);
         }
         if (evicted > 0) {
             logger.warn(

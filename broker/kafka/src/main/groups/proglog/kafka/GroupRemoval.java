@@ -1,11 +1,13 @@
 package proglog.kafka;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.slf4j.Logger;
@@ -19,10 +21,15 @@ import proglog.named.v1.Group;
 /// transaction, stays. The server log has each deletion with its offsets. Thread-safe.
 record GroupRemoval(Coordinator coordinator, GroupSource source) {
 
-    /// So many groups share one hold of the lock, so that requests get the lock in between.
-    static final int AT_ONCE = 100;
+    private static final int AT_ONCE = 100;
 
     private static final Logger logger = LoggerFactory.getLogger(GroupRemoval.class);
+
+    /// The `names` of groups in batches. Each batch takes the lock once, so that requests get the
+    /// lock in between.
+    static List<List<String>> inBatches(Collection<String> names) {
+        return names.stream().gather(Gatherers.windowFixed(AT_ONCE)).toList();
+    }
 
     /// Stores the change of each group that is still as it was seen, and returns their number.
     ///

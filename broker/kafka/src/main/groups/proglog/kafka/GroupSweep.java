@@ -29,15 +29,10 @@ record GroupSweep(Coordinator coordinator, GroupSource source) {
                 KafkaErrors.ofGroup(() -> {
                     GroupStore store = coordinator.with(Coordinator.Term::store);
                     Map<String, Group> stored = store.groups();
-                    List<String> all = List.copyOf(stored.keySet());
-                    for (int from = 0; from < all.size(); from += GroupRemoval.AT_ONCE) {
+                    for (List<String> names : GroupRemoval.inBatches(stored.keySet())) {
                         sweep(
                                 store,
-                                all
-                                        .subList(
-                                                from,
-                                                Math.min(all.size(), from + GroupRemoval.AT_ONCE))
-                                        .stream()
+                                names.stream()
                                         .flatMap(name -> Stream.ofNullable(stored.get(name)))
                                         .toList());
                     }
