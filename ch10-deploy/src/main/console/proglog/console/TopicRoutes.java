@@ -1,6 +1,5 @@
 package proglog.console;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import proglog.grpc.ShownRecord;
 import proglog.http.Filter;
 import proglog.http.Request;
 import proglog.http.Response;
-import proglog.logs.v1.Envelope;
 import proglog.named.NamedLogs;
 import proglog.named.Need;
 import proglog.observability.AdminServer;
@@ -181,7 +179,7 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
             return ConsoleJson.response(
                     new Detailed(
                             topic.marked(List.of(record)).getFirst(),
-                            timestamp(found),
+                            opened.timestampMillis().orElse(found.appendedAt().toEpochMilli()),
                             opened.key().map(KeyFilter::parametersFor).orElse(Map.of())));
         } catch (OffsetOutOfRangeException outside) {
             return Response.error(
@@ -192,17 +190,6 @@ record TopicRoutes(NamedLogs logs, Authorizer rules, ReadPermits permits) {
                                     + outside.range().first()
                             : "this record does not exist yet; the partition's end offset is "
                                     + outside.range().next());
-        }
-    }
-
-    private static long timestamp(LogRecord record) {
-        try {
-            Envelope envelope = Envelope.parseFrom(record.value().asByteBuffer());
-            return envelope.hasTimestampMillis()
-                    ? envelope.getTimestampMillis()
-                    : record.appendedAt().toEpochMilli();
-        } catch (IOException malformed) {
-            throw new IllegalStateException("a stored record is not an envelope", malformed);
         }
     }
 
