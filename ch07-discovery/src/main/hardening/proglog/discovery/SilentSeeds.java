@@ -10,7 +10,7 @@ record SilentSeeds(List<String> join, Resolver resolver, UnknownPeers unknownPee
 
     /// The silent addresses, and the names that have no address.
     List<String> find() {
-        // A new instance has no former addresses: nobody will respond at that of a replaced pod.
+        // A new SeedAddresses forgets the address of a replaced pod, where no node will respond.
         SeedAddresses seeds = new SeedAddresses(join, resolver);
         List<String> silent = seeds.look().stream().filter(unknownPeers::mayBeAt).toList();
         return Stream.concat(silent.stream(), seeds.unknown().stream()).toList();

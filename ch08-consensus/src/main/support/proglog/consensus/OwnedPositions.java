@@ -15,7 +15,7 @@ import proglog.consensus.positions.SavedPositions;
 ///
 /// A position without an owner comes from an earlier version, from a client without a principal or
 /// from an operator. It holds for each principal that has not saved that name since. No principal's
-/// save or deletion changes it, so it does not matter who comes first.
+/// save or deletion changes it, so it does not matter which principal saves first.
 ///
 /// In all methods, an empty `owner` means the position without an owner.
 public final class OwnedPositions {

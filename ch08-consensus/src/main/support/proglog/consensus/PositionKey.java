@@ -26,7 +26,7 @@ public record PositionKey(String name, String owner) implements Comparable<Posit
     private static final int OWNER_BYTES = 100;
     private static final int NAME_BYTES =
             Positions.MAX_NAME_BYTES - SEPARATOR.length() - OWNER_BYTES;
-    private static final int DIGEST_LENGTH = 22; // 132 bits, so nobody finds another's digest
+    private static final int DIGEST_LENGTH = 22; // 132 bits, so a client can find no collision
 
     private static final Comparator<PositionKey> ORDER =
             Comparator.comparing(PositionKey::name).thenComparing(PositionKey::owner);

@@ -54,7 +54,7 @@ record TopicQuery(
                 number("count", RecordQuery.one(query, "count", "50"), 1, MAX_COUNT));
     }
 
-    // A time such as 10m comes with the clock's nanoseconds, which nobody wants to read in a URL.
+    // A time such as 10m comes with the clock's nanoseconds, which would clutter the page's URL.
     private static OffsetDateTime time(String text, ZoneId zone) {
         Instant time = PastTime.parse(text, zone);
         boolean namesMicros = text.matches(".*[.,]\\d{4}.*");

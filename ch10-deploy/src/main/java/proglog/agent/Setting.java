@@ -64,7 +64,9 @@ public enum Setting {
             "file with a token for the console and the admin port, at a loopback address or"
                     + " through a forwarded port; reloaded"),
     ADMIN_TOKEN_PRINCIPAL(
-            SettingType.TEXT, "root", "principal as whom the holder of that token acts in the ACL"),
+            SettingType.TEXT,
+            "root",
+            "principal in the ACL of a request with the token of admin-token-file"),
     METRICS_TOKEN_FILE(
             SettingType.PATH,
             "",

@@ -41,7 +41,7 @@ record NewRules(List<RuleLine> lines) {
         }
     }
 
-    // An operator who types * means all topics, and would make an administrator, or deny nothing.
+    // An operator means all topics by *. The rule would make an administrator, or deny nothing.
     private void requireUnambiguous(RuleLine line, RuleEntry rule) {
         if (RuleLines.object(line).equals(Authorizer.EVERYTHING)
                 && rule.getOperation() == Operation.OPERATION_ALL) {

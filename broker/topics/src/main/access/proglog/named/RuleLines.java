@@ -28,7 +28,7 @@ import proglog.security.Authorizer;
 /// further fields for a plain permission.
 final class RuleLines {
 
-    /// The object `*`, spelled so that nobody takes it for all topics.
+    /// Another spelling of the object `*`, which an operator cannot mistake for all topics.
     static final String CLUSTER = "cluster";
 
     private static final String STAR = Permission.ANY_NAME;

@@ -57,7 +57,7 @@ record PositionRoom(Positions positions, BooleanSupplier keepsOwners) {
         };
     }
 
-    // Otherwise the log would evict its oldest position, whoever owns that.
+    // Otherwise the log would evict its oldest position, even that of another principal.
     private void makeRoom(String owner, Deadline deadline) {
         if (positions.size() >= Positions.MAX_NAMES) {
             positions.delete(

@@ -48,7 +48,7 @@ record ConsumerChoice(SortedSet<PositionKey> known, String caller) {
     }
 
     /// The owner whose position of `name` is to change, if the user has named none: the caller if
-    /// it has one, or else the only principal that has one, or else nobody.
+    /// it has one, or else the only principal that has one, or else no owner.
     String likelyOwner(String name) {
         List<String> owners =
                 named(name).stream().filter(PositionKey::hasOwner).map(PositionKey::owner).toList();

@@ -64,8 +64,9 @@ final class PositionsCommand extends ClientCommand {
             paramLabel = "<principal>",
             description =
                     "Only this principal's position; - is the position without an owner, which"
-                        + " holds for all who have not saved that name since. Default for a change:"
-                        + " your own if you have one, or else that of the name's only owner.")
+                        + " holds for each principal that has not saved that name since. Default"
+                        + " for a change: your own if you have one, or else that of the name's only"
+                        + " owner.")
     private Optional<String> owner = Optional.empty();
 
     @Option(names = "--reset", paramLabel = "<place>", description = PositionReset.PLACES)

@@ -114,7 +114,7 @@ final class UpCommand extends LocalCommand {
                 }
                 prepare(plan);
                 if (down.size() == plan.nodes()) {
-                    // An open page has sent the old token to whoever had the ports meanwhile.
+                    // An open page has sent the old token to any program on the nodes' ports.
                     var _ = new ConsoleToken(directory().path()).renew();
                 }
                 Optional<String> leader = cluster(plan).start(down);
