@@ -191,13 +191,13 @@ public final class ProduceOptions {
             return sender.send(List.of(Bytes.wrap(whole)));
         }
         int longest = LineReader.LONGEST * (isJson ? LONGEST_ESCAPE : 1);
+        String name = file.map(Path::toString).orElse("the input");
         InputCheck check =
                 new InputCheck(
-                        file,
-                        new InputCheck.Expected(division.delimiter, keyDelimiter, isJson),
-                        warnings);
-        LineReader lines =
-                new LineReader(check.watching(in), division.delimiter.orElse(LINE_FEED), longest);
+                        hasLines() && !isJson, // its parser rejects what does not fit
+                        keyDelimiter,
+                        finding -> warnings.accept(name + " " + finding));
+        LineReader lines = new LineReader(in, division.delimiter.orElse(LINE_FEED), longest);
         List<Bytes> next = lines.next();
         while (!next.isEmpty()) {
             check.examine(next);

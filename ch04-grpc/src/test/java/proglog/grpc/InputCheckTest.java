@@ -24,7 +24,6 @@ import proglog.Bytes;
 final class InputCheckTest {
 
     private static final String GZIP = "\037\213\010\0\0\0\n\1\2";
-    private static final String CONSUMED = "{\"offset\":0,\"appendedAt\":\"2026-01-01T00:00:00Z\",";
 
     private final ProduceOptions options = new ProduceOptions();
     private final List<String> warnings = new ArrayList<>();
@@ -40,28 +39,17 @@ final class InputCheckTest {
 
     static Stream<Arguments> warnsOnce() {
         return Stream.of(
-                arguments(GZIP, "", "is a gzip file"),
-                arguments(GZIP, "-K:", "gzip -dc <file> | proglog produce"),
-                arguments("PLBK\0\0\0\1\1", "", "proglog restore --from"),
-                arguments("\377\376a\0\n\0", "", "UTF-16"),
-                arguments("o\0n\0e\0\n\0", "", "UTF-16"),
-                arguments("\211PNG\r\n\032\n\0\0", "", "--whole"),
+                arguments(GZIP, "", "has zero bytes"),
+                arguments(GZIP, "-K:", "has zero bytes"),
+                arguments("\377\376a\0\n\0", "", "byte-order mark of UTF-16"),
+                arguments("\376\377\0a\0\n", "", "byte-order mark of UTF-16"),
+                arguments("o\0n\0e\0\n\0", "", "not UTF-8 text"),
+                arguments("1,a\nk\0,\0v\0\n\0", "-K,", "not UTF-8 text"),
                 arguments("\357\273\277a\n", "", "byte-order mark"),
                 arguments("\357\273\277a\r\n", "", "for its CRLF"),
                 arguments("a\r\nb\r\n", "", "-D '\\r\\n'"),
                 arguments("a\rb\rc\r", "", "CR alone"),
-                arguments("{\n  \"a\": 1\n}\n", "", "spans several lines"),
-                arguments("[\r\n  {\"a\": 1}\r\n]", "", "spans several lines"),
-                arguments("[{\"a\": 1},\n {\"a\": 2}]\n", "", "spans several lines"),
-                arguments("[{\"a\":1},{\"a\":2}]\n", "", "JSON array on one line"),
-                arguments(CONSUMED + "\"text\":\"a\"}\n", "", "use produce -J"),
-                arguments(CONSUMED + "\"value\":\"YQ==\"}\n", "", "consume --output json"),
-                arguments("{\"id\":1}\n", "-K:", "cuts in two"),
-                arguments("a,1\nb,2\n", "-K:", "no line with the key delimiter ':'"),
-                arguments("\"Doe, J\",1\n", "-K,", "does not parse CSV"),
-                arguments("id,name\n1,ink\n", "-K,", "CSV header"),
-                arguments("name;unit price\nink;2.50\n", "", "CSV header"),
-                arguments("a\nb\n", "-D;", "does not contain the delimiter"));
+                arguments("a,1\nb,2\n", "-K:", "no line with the key delimiter ':'"));
     }
 
     @ParameterizedTest
@@ -77,17 +65,15 @@ final class InputCheckTest {
         return Stream.of(
                 arguments("", "-K:"),
                 arguments("hello, world\n1\n", ""),
-                arguments("{\"a\":1}\n{\"a\":2}\n", ""),
-                arguments("[{\"a\":1}]\n[{\"a\":2}]\n", ""),
-                arguments("[INFO] up\n", ""),
-                arguments("1,ink\n2,pen\n", ""),
+                arguments("id,name\n1,ink\n", "-K,"),
+                arguments("k\0v\n", "-K\0"),
                 arguments("no key\r\nk:v\r\n", "-K:"),
                 arguments("{\"id\":1}\t{\"a\":2}\n", "-K\t"),
                 arguments("a\r\nb\r\n", "-D\\n"),
                 arguments("a\0b\0", "-D\\0"),
                 arguments("a\nb;", "-D;"),
                 arguments(GZIP, "--whole"),
-                arguments(CONSUMED + "\"text\":\"a\"}\r\n", "-J"));
+                arguments("{\"text\":\"a\"}\r\n", "-J"));
     }
 
     @ParameterizedTest
@@ -100,14 +86,6 @@ final class InputCheckTest {
         options.sendLines(new ByteArrayInputStream(input), _ -> false);
 
         assertThat(warnings).hasSize(early);
-    }
-
-    @Test
-    void rejectsACompressedFileInPlaceOfJson() {
-        assertThatThrownBy(() -> produce(GZIP, "-J"))
-                .hasMessage(
-                        "the input is a gzip file, not JSON; use gzip -dc <file> | proglog"
-                                + " produce");
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import proglog.Bytes;
 
-/// Input with keys is text in any encoding that says what it is; plain values are bytes.
+/// Input with keys is text, in UTF-16 if its byte-order mark says so; plain values are bytes.
 final class KeyedLinesTest {
 
     private static final String WINDOWS = "\uFEFF4711,Grüße 🙂\r\nключ,上\r\n";
@@ -42,7 +42,7 @@ final class KeyedLinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void decodesJoinedFilesThatArriveAByteAtATime(Charset charset) throws Exception {
         send(
                 new ByteArrayInputStream((WINDOWS + WINDOWS).getBytes(charset)) {
@@ -69,16 +69,29 @@ final class KeyedLinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM"})
-    void refusesUtf16ThatTheInputDoesNotAnnounce(Charset charset) {
-        byte[] joined =
-                ("1,a\n" + new String("ключ,b\n".getBytes(charset), ISO_8859_1))
-                        .getBytes(ISO_8859_1);
+    @CsvSource({"'', UTF-8", "a, UTF-8", "'a,', UTF-8", "'a,b', UTF-8", "'a,🙂', UTF-16"})
+    void sendsATypedLineBeforeItReadsAgain(String line, Charset charset) throws Exception {
+        send(
+                new ByteArrayInputStream((line + "\n").getBytes(charset)) {
+                    @Override
+                    public synchronized int read(byte[] target, int at, int most) {
+                        if (available() == 0) { // a terminal would block here
+                            assertThat(sent).containsExactly(Bytes.utf8(line));
+                        }
+                        return super.read(target, at, most);
+                    }
+                });
 
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> send(joined))
-                .withMessageContaining("UTF-16");
-        assertThat(sent).containsExactly(Bytes.utf8("1,a"));
+        assertThat(sent).containsExactly(Bytes.utf8(line));
+    }
+
+    @Test
+    void keepsSurrogatePairsWholeInALongText() throws Exception {
+        String line = "k," + "🙂".repeat(200_000);
+
+        send(("\uFEFF" + line + "\n" + line).getBytes(UTF_16LE));
+
+        assertThat(sent).containsExactly(Bytes.utf8(line), Bytes.utf8(line));
     }
 
     @Test
@@ -106,13 +119,6 @@ final class KeyedLinesTest {
         send(input.getBytes(UTF_8));
 
         assertThat(sent).map(Bytes::toUtf8).containsExactly(lines.split("\\|", -1));
-    }
-
-    @Test
-    void reportsNoUtf16AfterTheSenderHasStopped() throws InterruptedException {
-        List<Bytes> lines = List.of(Bytes.utf8("1,a"), Bytes.wrap("k,v".getBytes(UTF_16LE)));
-
-        assertThat(new KeyedLines(Bytes.utf8(","), true, _ -> false).send(lines)).isFalse();
     }
 
     @Test
