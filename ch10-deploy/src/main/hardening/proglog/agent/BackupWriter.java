@@ -7,11 +7,11 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import java.util.zip.GZIPOutputStream;
-import proglog.FileFormat;
 
 /// Writes a [BackupFile] to a stream, or to a file that gets its name once it is complete and
 /// synced. Not thread-safe.
@@ -47,7 +47,7 @@ final class BackupWriter implements AutoCloseable {
     }
 
     static boolean compresses(Path target) {
-        return FileFormat.ofName(target).equals(Optional.of(FileFormat.GZIP));
+        return target.toString().toLowerCase(Locale.ROOT).endsWith(".gz");
     }
 
     /// Starts writing to `target`, which the caller closes.

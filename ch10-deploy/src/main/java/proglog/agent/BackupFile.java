@@ -99,7 +99,9 @@ record BackupFile(Path path, BackupSource.Opener opener) {
     @Task("10.4")
     private void requireVersion(DataInputStream in) throws IOException {
         if (in.readInt() != MAGIC) {
-            throw new IOException("%s is not a backup".formatted(path));
+            throw new IOException(
+                    "%s is not a backup; if it is an archive or compressed with another tool than gzip, extract the backup or pipe it in, with - as its name"
+                            .formatted(path));
         }
         int version = in.readInt();
         if (version != VERSION) {

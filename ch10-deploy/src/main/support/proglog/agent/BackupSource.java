@@ -6,17 +6,17 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-import proglog.FileFormat;
 
 /// Where a backup is read from: a file or a pipe, plain or compressed with gzip. It is read once,
 /// from its start to its end. Not thread-safe.
 public final class BackupSource {
 
     private static final int BUFFER_BYTES = 128 * 1024;
+    private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
 
     interface Opener {
         InputStream open() throws IOException;
@@ -71,18 +71,15 @@ public final class BackupSource {
     private InputStream decompressed() throws IOException {
         InputStream in = new ObservedInput(bytes.open(), (_, _, count) -> progress.accept(count));
         try {
-            PushbackInputStream content = new PushbackInputStream(in, FileFormat.HEAD_BYTES);
-            Optional<FileFormat> format = peek(content);
-            boolean isGzip = format.equals(Optional.of(FileFormat.GZIP));
-            if (isGzip) {
-                in = new GZIPInputStream(content, BUFFER_BYTES);
-                content = new PushbackInputStream(in, FileFormat.HEAD_BYTES);
-                format = peek(content);
+            PushbackInputStream content = new PushbackInputStream(in, GZIP_MAGIC.length);
+            byte[] head = content.readNBytes(GZIP_MAGIC.length);
+            if (head.length == 0) {
+                throw new IOException("%s is empty, so it is not a backup".formatted(name));
             }
-            if (format.isPresent() && format.get() != FileFormat.BACKUP) {
-                throw unreadable(format.get(), isGzip);
-            }
-            return content;
+            content.unread(head);
+            return Arrays.equals(head, GZIP_MAGIC)
+                    ? new GZIPInputStream(content, BUFFER_BYTES)
+                    : content;
         } catch (EOFException | ZipException _) { // at the beginning of a gzip file
             in.close();
             throw damaged();
@@ -90,31 +87,5 @@ public final class BackupSource {
             in.close();
             throw failure;
         }
-    }
-
-    private Optional<FileFormat> peek(PushbackInputStream in) throws IOException {
-        byte[] head = in.readNBytes(FileFormat.HEAD_BYTES);
-        if (head.length == 0) {
-            throw new IOException("%s is empty, so it is not a backup".formatted(name));
-        }
-        in.unread(head);
-        return FileFormat.of(head);
-    }
-
-    private IOException unreadable(FileFormat format, boolean isInGzip) {
-        Optional<Path> file = Optional.of(name).filter(Files::isRegularFile);
-        String command =
-                isInGzip
-                        ? FileFormat.GZIP.reader(file)
-                                + " | "
-                                + format.reader(Optional.of(Path.of("-")))
-                        : format.reader(file);
-        return new IOException(
-                "%s is %s%s; pipe the backup in, with - as its name: %s | proglog ..."
-                        .formatted(
-                                name,
-                                format.description(),
-                                isInGzip ? " in a gzip file" : "",
-                                command));
     }
 }

@@ -88,29 +88,17 @@ final class KeptBackupTest {
         assertThat(data).isEmptyDirectory();
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "28b52ffd, a zstd file, zstd -dc",
-        "fd377a585a00, an xz file, xz -dc",
-        "425a6839314159265359, a bzip2 file, bzip2 -dc",
-        "504b0304, a zip archive, unzip -p"
-    })
-    void namesAnotherFormatAndTheCommandThatReadsIt(String head, String format, String command)
-            throws IOException {
-        Path file = Files.write(folder.resolve("kept"), HexFormat.of().parseHex(head));
-
-        assertThat(cli.run("backup", "--verify", file.toString()).printed())
-                .contains(file + " is " + format, command + " ");
-    }
-
     @Test
-    void namesATarArchiveInAGzipFile() throws IOException {
-        byte[] tar = new byte[1024];
-        System.arraycopy(HexFormat.of().parseHex("7573746172"), 0, tar, 257, 5); // ustar
-        Path file = Files.write(folder.resolve("kept.tgz"), gzip(tar));
+    void saysHowToReadAnotherFormat() throws IOException {
+        byte[] zstd = HexFormat.of().parseHex("28b52ffd0458");
+        for (byte[] content : new byte[][] {zstd, gzip(zstd)}) {
+            Path file = Files.write(folder.resolve("kept"), content);
 
-        assertThat(cli.run("backup", "--verify", file.toString()).printed())
-                .contains("is a tar archive in a gzip file", "| tar -xOf - |");
+            TestCli.Result result = cli.run("backup", "--verify", file.toString());
+
+            assertThat(result.printed()).contains(file + " is not a backup", "pipe it in");
+            assertThat(result.exitCode()).isEqualTo(1);
+        }
     }
 
     @Test

@@ -16,7 +16,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import proglog.FileFormat;
 import proglog.agent.Backup;
 import proglog.grpc.Terminal;
 import proglog.grpc.WaitNotice;
@@ -131,12 +130,6 @@ public final class BackupCommand extends ClientCommand {
                 return Backup.write(channel, pipe);
             }
         }
-        FileFormat.ofName(file)
-                .filter(format -> format != FileFormat.GZIP && format != FileFormat.BACKUP)
-                .ifPresent(format ->
-                        note(
-                                "warning: %s will be a plain backup, not %s; use a name that ends in .gz, or --to - and a pipe"
-                                        .formatted(file, format.description())));
         return Backup.write(channel, file);
     }
 
