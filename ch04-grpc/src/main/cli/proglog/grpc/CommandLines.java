@@ -14,14 +14,12 @@ public final class CommandLines {
     private CommandLines() {}
 
     /// Changes `line` and its commands, and returns it. An argument that begins with `@` is an
-    /// ordinary one, numbers are read as [WholeNumbers], and a complaint about an argument controls
-    /// no terminal.
+    /// ordinary one, and a complaint about an argument controls no terminal.
     public static CommandLine standard(CommandLine line) {
         // Picocli would warn of a quote in a value, and print that value as it is.
         CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         IParameterExceptionHandler usual = line.getParameterExceptionHandler();
-        return WholeNumbers.in(line)
-                .setExpandAtFiles(false)
+        return line.setExpandAtFiles(false)
                 .setParameterExceptionHandler((mistake, words) ->
                         usual.handleParseException(visible(related(mistake)), words));
     }

@@ -51,7 +51,7 @@ public final class ConsumeOptions {
 
         @Option(
                 names = "--tail",
-                converter = WholeNumbers.Count.class,
+                converter = CountConverter.class,
                 paramLabel = "<n>",
                 description = "Begin with the last <n> records; in a topic, of each partition.")
         private Optional<Long> last = Optional.empty();
@@ -86,6 +86,24 @@ public final class ConsumeOptions {
         private Optional<RecordTemplate> template = Optional.empty();
     }
 
+    /// Reads a number of records, which cannot be negative.
+    static final class CountConverter implements ITypeConverter<Long> {
+
+        @Override
+        public Long convert(String text) {
+            long count;
+            try {
+                count = Long.parseLong(text);
+            } catch (NumberFormatException _) {
+                throw new TypeConversionException("'%s' is not a number".formatted(text));
+            }
+            if (count < 0) {
+                throw new TypeConversionException("'%s' is negative".formatted(text));
+            }
+            return count;
+        }
+    }
+
     /// Reads the option `--format`.
     static final class TemplateConverter implements ITypeConverter<RecordTemplate> {
 
@@ -103,7 +121,7 @@ public final class ConsumeOptions {
 
     @Option(
             names = "--count",
-            converter = WholeNumbers.Count.class,
+            converter = CountConverter.class,
             paramLabel = "<n>",
             description = "Stop after this many records. Default: at the end of the log.")
     private long count = Long.MAX_VALUE;

@@ -11,14 +11,14 @@ public final class LogPlace {
 
     /// Whether `text` is an offset.
     public static boolean isOffset(String text) {
-        return WholeNumbers.ungrouped(text).matches("\\d{1,18}");
+        return text.strip().matches("\\d{1,18}");
     }
 
     /// The offset of `text` in `log`; for a time, that of the first record since then. Times
     /// without a zone are those of `zone`. An `IllegalArgumentException` if it is no place.
     public static long find(String text, CommitLog log, ZoneId zone) {
         if (isOffset(text)) {
-            return Long.parseLong(WholeNumbers.ungrouped(text));
+            return Long.parseLong(text.strip());
         }
         return switch (text.strip()) {
             case "first" -> log.offsets().first();

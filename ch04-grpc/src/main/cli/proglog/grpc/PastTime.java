@@ -2,8 +2,20 @@ package proglog.grpc;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalQueries;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +29,22 @@ public final class PastTime implements ITypeConverter<Instant> {
 
     private static final Pattern SINCE_1970 = Pattern.compile("@?(?:(\\d{10})|(\\d{13}))");
     private static final Duration CLOCK_SKEW = Duration.ofDays(1);
+
+    // A day, a time of the day, or both. The year comes first: 01/02/2026 is two different days.
+    private static final DateTimeFormatter WRITTEN =
+            new DateTimeFormatterBuilder()
+                    .parseCaseInsensitive()
+                    .appendPattern("[uuuu-MM-dd['T'][ ]]")
+                    .optionalStart()
+                    .appendPattern("H:mm")
+                    .optionalStart()
+                    .appendPattern(":ss")
+                    .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+                    .optionalEnd()
+                    .appendPattern("[ ][XXXXX][X]")
+                    .optionalEnd()
+                    .toFormatter(Locale.ROOT)
+                    .withResolverStyle(ResolverStyle.STRICT);
 
     /// For picocli.
     public PastTime() {}
@@ -53,12 +81,41 @@ public final class PastTime implements ITypeConverter<Instant> {
         if (count.matches()) {
             return since1970(count, now.toInstant());
         }
-        if (time.equalsIgnoreCase("now")) {
-            return Optional.of(now.toInstant());
+        return switch (time.toLowerCase(Locale.ROOT)) {
+            case "now" -> Optional.of(now.toInstant());
+            case "today" -> Optional.of(start(now.toLocalDate(), now.getZone()));
+            case "yesterday" -> Optional.of(start(now.toLocalDate().minusDays(1), now.getZone()));
+            default ->
+                    TimeSpan.find(time.replaceFirst(" ago$", ""))
+                            .map(span -> ago(span, now.toInstant()))
+                            .or(() -> written(time, now));
+        };
+    }
+
+    // A time of the day alone is the latest such time. One that the clocks skipped is none.
+    private static Optional<Instant> written(String text, ZonedDateTime now) {
+        TemporalAccessor parts;
+        try {
+            parts = WRITTEN.parse(text);
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
         }
-        return TimeSpan.find(time.replaceFirst(" ago$", ""))
-                .map(span -> ago(span, now.toInstant()))
-                .or(() -> WrittenTime.find(time, now));
+        ZoneId zone =
+                Objects.requireNonNullElse(parts.query(TemporalQueries.zone()), now.getZone());
+        Optional<LocalDate> day = Optional.ofNullable(parts.query(TemporalQueries.localDate()));
+        LocalTime time = parts.query(TemporalQueries.localTime());
+        if (time == null) {
+            return day.map(found -> start(found, zone));
+        }
+        LocalDateTime there = now.withZoneSameInstant(zone).toLocalDateTime();
+        LocalDate latest = there.toLocalDate().minusDays(time.isAfter(there.toLocalTime()) ? 1 : 0);
+        return Optional.of(day.orElse(latest).atTime(time))
+                .filter(found -> !zone.getRules().getValidOffsets(found).isEmpty())
+                .map(found -> found.atZone(zone).toInstant());
+    }
+
+    private static Instant start(LocalDate day, ZoneId zone) {
+        return day.atStartOfDay(zone).toInstant();
     }
 
     // A number that would be in the future is something else, such as 2026112008.

@@ -136,7 +136,7 @@ final class ExitCodesTest {
     @CsvSource({
         "--count=-1, is negative",
         "--tail=-1, is negative",
-        "--from=99999999999999999999, has too many digits",
+        "--from=99999999999999999999, is not a long",
         "'--count=1,5', is not a number"
     })
     void consumeRefusesANumberThatCannotBeMeant(String option, String words) {

@@ -13,7 +13,7 @@ import proglog.SettableClock;
 final class LogPlaceTest {
 
     @ParameterizedTest
-    @CsvSource({"7, 7", "'12,345', 12345", "first, 0", "' next ', 2", "2025-01-01 02:30, 1"})
+    @CsvSource({"7, 7", "' 12345 ', 12345", "first, 0", "' next ', 2", "2025-01-01 02:30, 1"})
     void findsAnOffsetAnEndOrATimeInTheGivenZone(String typed, long offset) {
         SettableClock clock = new SettableClock();
         InMemoryLog log = new InMemoryLog(clock);

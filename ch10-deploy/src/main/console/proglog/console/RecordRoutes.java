@@ -14,7 +14,6 @@ import proglog.OffsetRange;
 import proglog.grpc.LogPlace;
 import proglog.grpc.RecordJson;
 import proglog.grpc.ShownRecord;
-import proglog.grpc.WholeNumbers;
 import proglog.http.Handler;
 import proglog.http.Request;
 import proglog.http.Response;
@@ -179,7 +178,7 @@ final class RecordRoutes {
     private static List<Long> offsets(Request request) {
         List<String> given = request.query().getOrDefault("offset", List.of());
         return given.stream().allMatch(LogPlace::isOffset)
-                ? given.stream().map(WholeNumbers::ungrouped).map(Long::valueOf).toList()
+                ? given.stream().map(String::strip).map(Long::valueOf).toList()
                 : List.of();
     }
 }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import proglog.grpc.LogPlace;
 import proglog.grpc.PastTime;
-import proglog.grpc.WholeNumbers;
 
 /// The records of a topic that a page asks for. Immutable.
 ///
@@ -46,7 +45,7 @@ record TopicQuery(
         return new TopicQuery(
                 partition,
                 time.map(OffsetDateTime::toString).or(() -> offset).orElse(""),
-                offset.map(WholeNumbers::ungrouped).map(Long::valueOf).orElse(Long.MAX_VALUE),
+                offset.map(Long::valueOf).orElse(Long.MAX_VALUE),
                 given(query, "cursor")
                         .map(TopicCursor::parse)
                         .or(() -> time.map(at -> new TopicCursor(at.toInstant(), -1, 0))),
@@ -57,7 +56,7 @@ record TopicQuery(
     // A time such as 10m comes with the clock's nanoseconds, which would clutter the page's URL.
     private static OffsetDateTime time(String text, ZoneId zone) {
         Instant time = PastTime.parse(text, zone);
-        boolean namesMicros = text.matches(".*[.,]\\d{4}.*");
+        boolean namesMicros = text.matches(".*\\.\\d{4}.*");
         return OffsetDateTime.ofInstant(
                 namesMicros ? time : time.truncatedTo(ChronoUnit.MILLIS), zone);
     }

@@ -5,7 +5,6 @@ import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import proglog.grpc.WholeNumbers;
 
 /// Reads a number of bytes: `1048576`, `64MiB`, `1.5 GiB`, `64Mi`, or `10GB` in powers of 1,000.
 ///
@@ -13,7 +12,7 @@ import proglog.grpc.WholeNumbers;
 public final class ByteSize {
 
     private static final Pattern FORM =
-            Pattern.compile("([\\d,_]{1,25})(?: ?(?:b|bytes?)|(\\.\\d{1,9})? ?([kmgt])(ib|i|b))?");
+            Pattern.compile("(\\d{1,25})(?: ?(?:b|bytes?)|(\\.\\d{1,9})? ?([kmgt])(ib|i|b))?");
     private static final String PREFIXES = "kmgt";
 
     private ByteSize() {}
@@ -25,7 +24,7 @@ public final class ByteSize {
         if (!parts.matches()) {
             throw new IllegalArgumentException("'%s' is not a number of bytes".formatted(text));
         }
-        String whole = WholeNumbers.ungrouped(parts.group(1));
+        String whole = parts.group(1);
         if (parts.group(3) == null) {
             return Long.parseLong(whole);
         }

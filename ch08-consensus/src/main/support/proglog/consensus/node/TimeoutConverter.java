@@ -5,7 +5,6 @@ import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 import proglog.grpc.TimeSpan;
-import proglog.grpc.WholeNumbers;
 
 /// Reads a length of time: `250ms`, `1h30m` and what else [TimeSpan] reads; a number alone is one
 /// of milliseconds. Immutable.
@@ -21,7 +20,7 @@ public final class TimeoutConverter implements ITypeConverter<Duration> {
 
     /// The time that `text` means, if it means one.
     public static Optional<Duration> find(String text) {
-        String number = WholeNumbers.ungrouped(text);
+        String number = text.strip();
         return TimeSpan.find(number.matches("\\d+") ? number + "ms" : text);
     }
 }
