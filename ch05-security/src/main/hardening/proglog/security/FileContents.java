@@ -4,6 +4,7 @@ import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ record FileContents(Map<Path, Bytes> byFile) {
         return bytes;
     }
 
-    /// The text of a file in UTF-8, or in UTF-16, as some spreadsheets save it.
+    /// The text of a file in UTF-8, or in UTF-16 with a byte-order mark, as spreadsheets save it.
     String text(Path file) {
         byte[] bytes = of(file).toByteArray();
         String text = new String(bytes, charset(bytes)).replace(NO_BREAK_SPACE, ' ');
@@ -62,17 +63,13 @@ record FileContents(Map<Path, Bytes> byFile) {
         return Bytes.wrap(change.apply(new String(bytes, lossless)).getBytes(lossless));
     }
 
-    // Told by a byte-order mark, or else by the zero byte of a first ASCII character.
+    // The client library has this class, and does not depend on Commons IO.
     private static Charset charset(byte[] text) {
-        if (text.length < 2) {
-            return StandardCharsets.UTF_8;
-        }
-        if (text[1] == 0 || (text[0] == (byte) 0xFF && text[1] == (byte) 0xFE)) {
-            return StandardCharsets.UTF_16LE;
-        }
-        return text[0] == 0 || (text[0] == (byte) 0xFE && text[1] == (byte) 0xFF)
-                ? StandardCharsets.UTF_16BE
-                : StandardCharsets.UTF_8;
+        return switch (text.length < 2 ? 0 : ByteBuffer.wrap(text).getChar()) {
+            case 0xFFFE -> StandardCharsets.UTF_16LE;
+            case 0xFEFF -> StandardCharsets.UTF_16BE;
+            default -> StandardCharsets.UTF_8;
+        };
     }
 
     private static Bytes readOne(Path file) throws IOException {

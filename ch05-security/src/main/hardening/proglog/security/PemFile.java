@@ -10,17 +10,11 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import proglog.ShellCommand;
 
 /// A file in PEM format with certificates, a private key, or both. Each exception names the file.
 /// Immutable.
 record PemFile(Path path, String text) {
-
-    // In the decoded text, only the ASCII bytes of a binary file are left. PKCS#12 is a sequence
-    // that begins with the integer 3, and JKS has its version after four other bytes.
-    private static final Pattern PKCS_12 = Pattern.compile("(?s)0.{1,4}\\x02\\x01\\x03");
-    private static final Pattern JKS = Pattern.compile("\\uFFFD{2,4}\\x00{3}[\\x01\\x02]");
 
     static PemFile in(FileContents contents, Path path) {
         return new PemFile(path, contents.text(path));
@@ -33,7 +27,7 @@ record PemFile(Path path, String text) {
             certificates.add(parse(part::certificate));
         }
         if (certificates.isEmpty()) {
-            throw new IOException(path + " holds no certificate" + hint("x509"));
+            throw new IOException(path + " holds no certificate" + hint());
         }
         return certificates;
     }
@@ -48,7 +42,7 @@ record PemFile(Path path, String text) {
     PrivateKey privateKey() throws IOException {
         Optional<PemPart> key = PemPart.in(text).filter(PemPart::isPrivateKey).findFirst();
         if (key.isEmpty()) {
-            throw new IOException(path + " holds no private key" + hint("pkey"));
+            throw new IOException(path + " holds no private key" + hint());
         }
         if (key.get().isEncrypted()) {
             throw new IOException(
@@ -73,8 +67,8 @@ record PemFile(Path path, String text) {
         }
     }
 
-    // What the file holds instead. `tool` is the command of OpenSSL for what was expected.
-    private String hint(String tool) {
+    // What the file holds instead.
+    private String hint() {
         List<PemPart> parts = PemPart.in(text).toList();
         if (parts.stream().anyMatch(part -> part.isCertificate() || part.isPrivateKey())) {
             return ", but a %s; are the certificate and the key swapped?"
@@ -83,38 +77,14 @@ record PemFile(Path path, String text) {
                                     ? "certificate"
                                     : "private key");
         }
-        if (!parts.isEmpty()) {
-            String type = parts.getFirst().type();
-            return type.equals("PKCS7")
-                    ? ": it is PKCS#7; convert it with "
-                            + ShellCommand.of("openssl pkcs7 -print_certs").option("-in", path)
-                    : ", but a part of the type '%s'".formatted(LogText.of(type));
-        }
-        if (PKCS_12.matcher(text).lookingAt()) {
-            return ": it is a PKCS#12 key store; convert it to PEM with "
-                    + ShellCommand.of("openssl pkcs12 -nodes").option("-in", path);
-        }
-        if (JKS.matcher(text).lookingAt()) {
-            return ": it is a Java key store; convert it to PKCS#12 with keytool -importkeystore,"
-                    + " and that to PEM with openssl pkcs12 -nodes";
-        }
-        // Windows exports certificates in this format by default.
-        return text.startsWith("0") && text.contains(FileContents.UNREADABLE)
-                ? ": it is binary (DER); convert it to PEM with "
-                        + ShellCommand.of("openssl")
-                                .argument(tool)
-                                .option("-inform", "DER")
-                                .option("-in", path)
-                : "";
+        return parts.isEmpty()
+                ? ": it is not PEM, which has a line -----BEGIN; convert it to PEM with openssl"
+                : ", but a part of the type '%s'".formatted(LogText.of(parts.getFirst().type()));
     }
 
     static String textOf(X509Certificate certificate) {
-        return textOf("CERTIFICATE", encoded(certificate));
-    }
-
-    static byte[] encoded(X509Certificate certificate) {
         try {
-            return certificate.getEncoded();
+            return textOf("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateEncodingException fault) {
             throw new IllegalStateException("a certificate cannot be encoded", fault);
         }

@@ -9,11 +9,11 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,34 +34,21 @@ record PemPart(String type, String body) {
 
     /// All parts of `text`, in their order.
     static Stream<PemPart> in(String text) {
-        return FORM.matcher(text).results().map(part -> new PemPart(part.group(1), part.group(2)));
+        return FORM.matcher(text).results().map(PemPart::of);
     }
 
-    /// `text` with other bodies for its certificates, in their order. All else stays as it is.
+    /// `text` with `certificates` in the places of its own. All else stays as it is.
     static String withCertificates(String text, List<X509Certificate> certificates) {
         Iterator<X509Certificate> next = certificates.iterator();
-        StringBuilder changed = new StringBuilder();
-        int copied = 0;
-        for (MatchResult found : FORM.matcher(text).results().toList()) {
-            PemPart part = new PemPart(found.group(1), found.group(2));
-            if (part.isCertificate()) {
-                changed.append(text, copied, found.start(2)).append(part.bodyOf(next.next()));
-                copied = found.end(2);
-            }
-        }
-        return changed.append(text, copied, text.length()).toString();
+        return FORM.matcher(text)
+                .replaceAll(found ->
+                        of(found).isCertificate()
+                                ? PemFile.textOf(next.next()).strip()
+                                : Matcher.quoteReplacement(found.group()));
     }
 
-    // With the line ends and the indentation of this part.
-    private String bodyOf(X509Certificate certificate) {
-        byte[] encoded = PemFile.encoded(certificate);
-        if (Arrays.equals(encoded, bytes())) {
-            return body;
-        }
-        String before = body.substring(0, body.length() - body.stripLeading().length());
-        String after = body.substring(body.stripTrailing().length());
-        String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(encoded);
-        return before + lines.replace("\n", before) + after;
+    private static PemPart of(MatchResult found) {
+        return new PemPart(found.group(1), found.group(2));
     }
 
     boolean isCertificate() {

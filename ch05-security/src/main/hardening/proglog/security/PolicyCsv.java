@@ -1,8 +1,12 @@
 package proglog.security;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
 
 /// The CSV format of a policy file, which people and spreadsheets write with different separators.
 /// Immutable.
@@ -25,27 +29,19 @@ record PolicyCsv(char separator) {
     /// The fields of `line`, without empty ones at its end, which spreadsheets add. Throws an
     /// `IllegalArgumentException` if a quote is not closed.
     List<String> split(String line) {
+        CSVFormat format =
+                CSVFormat.DEFAULT
+                        .builder()
+                        .setDelimiter(separator)
+                        .setIgnoreSurroundingSpaces(true)
+                        .setTrailingData(true)
+                        .build();
         List<String> fields = new ArrayList<>();
-        StringBuilder field = new StringBuilder();
-        boolean isQuoted = false;
-        for (int i = 0; i < line.length(); i++) {
-            char c = line.charAt(i);
-            if (c == '"' && isQuoted && line.startsWith("\"\"", i)) {
-                field.append(c);
-                i++;
-            } else if (c == '"' && (isQuoted || field.toString().isBlank())) {
-                isQuoted = !isQuoted;
-            } else if (c == separator && !isQuoted) {
-                fields.add(field.toString().strip());
-                field.setLength(0);
-            } else {
-                field.append(c);
-            }
+        try (CSVParser parser = CSVParser.parse(line, format)) {
+            parser.forEach(row -> row.forEach(field -> fields.add(field.strip())));
+        } catch (IOException | UncheckedIOException malformed) {
+            throw new IllegalArgumentException("a quote is not closed", malformed);
         }
-        if (isQuoted) {
-            throw new IllegalArgumentException("a quote is not closed");
-        }
-        fields.add(field.toString().strip());
         while (!fields.isEmpty() && fields.getLast().isEmpty()) {
             fields.removeLast();
         }

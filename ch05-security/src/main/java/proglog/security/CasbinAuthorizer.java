@@ -52,7 +52,7 @@ public final class CasbinAuthorizer implements Authorizer, AutoCloseable {
         // permissions to the wrong client.
         if (text.lines()
                 .filter(line -> !line.strip().startsWith("#") && !line.startsWith("\"#"))
-                .anyMatch(line -> line.contains(FileContents.UNREADABLE))) {
+                .anyMatch(line -> line.contains(FileContents.UNREADABLE) || line.contains("\0"))) {
             throw AccessListException.of(file, "not UTF-8 text");
         }
         return text;

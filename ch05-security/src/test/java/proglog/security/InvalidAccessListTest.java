@@ -7,13 +7,14 @@ import static proglog.security.AccessListFiles.PLAIN;
 import static proglog.security.AccessListFiles.ROLES;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// An error in a model or a policy is refused with its file and line.
@@ -138,12 +139,12 @@ final class InvalidAccessListTest {
         assertThatThrownBy(files::open).hasMessage(files.model() + ": the file is empty");
     }
 
-    @Test
-    void aFileThatIsNotUtf8IsRefused() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"jos\u00e9, ISO-8859-1", "jose, UTF-16LE", "jose, UTF-16BE"})
+    void aFileThatIsNotUtf8IsRefused(String name, Charset charset) throws IOException {
         AccessListFiles files = AccessListFiles.in(directory, PLAIN);
 
-        Files.write(
-                files.policy(), "p, jos\u00e9, *, produce".getBytes(StandardCharsets.ISO_8859_1));
+        Files.writeString(files.policy(), "p, %s, *, produce".formatted(name), charset);
 
         assertThatThrownBy(files::open).hasMessage(files.policy() + ": not UTF-8 text");
     }

@@ -3,13 +3,10 @@ package proglog.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.KeyStore;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
@@ -60,17 +57,10 @@ final class PemFileTest {
                                 + " the key swapped?");
     }
 
-    @ParameterizedTest
-    @CsvSource({"PKCS12, openssl pkcs12 -nodes -in file.pem", "JKS, keytool -importkeystore"})
-    void saysHowToConvertAKeyStore(String type, String command) throws Exception {
-        KeyStore store = KeyStore.getInstance(type);
-        store.load(null, null);
-        store.setCertificateEntry("server", server.certificate());
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        store.store(bytes, "secret".toCharArray());
-
-        assertThatThrownBy(new PemFile(FILE, bytes.toString(StandardCharsets.UTF_8))::certificates)
-                .hasMessageContaining(command);
+    @Test
+    void namesTheTypeOfAnotherPart() {
+        assertThatThrownBy(file("PKCS7", new byte[3])::certificates)
+                .hasMessage("file.pem holds no certificate, but a part of the type 'PKCS7'");
     }
 
     @Test
