@@ -1,14 +1,11 @@
 package proglog.named;
 
+import com.google.common.net.InetAddresses;
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// The IP addresses that begin with the same bits, of which there may be only one. As in KIP-1276,
 /// an IPv4 network has no IPv6 address, and an IPv6 network has no IPv4 address. Immutable.
@@ -20,7 +17,6 @@ record Network(BigInteger prefix, int length, int bits) {
 
     private static final int IPV4_BITS = 32;
     private static final Pattern CIDR = Pattern.compile("([\\p{XDigit}:.]+)/(\\d{1,3})");
-    private static final Pattern ZEROS = Pattern.compile("(^|:)0(:0)+(:|$)");
 
     static Network of(InetAddress address) {
         byte[] bytes = address.getAddress();
@@ -78,27 +74,11 @@ record Network(BigInteger prefix, int length, int bits) {
 
     // Kafka's tools find a binding by the text of its host, so this is the usual one of RFC 5952.
     private String cidr() {
-        String first = bits == IPV4_BITS ? groups(8, 10, ".") : shortened(groups(16, 16, ":"));
-        return first + "/" + length;
-    }
-
-    private String groups(int size, int radix, String separator) {
-        BigInteger first = prefix.shiftLeft(bits - length);
-        return IntStream.iterate(bits - size, shift -> shift >= 0, shift -> shift - size)
-                .map(shift -> first.shiftRight(shift).intValue() & ((1 << size) - 1))
-                .mapToObj(group -> Integer.toString(group, radix))
-                .collect(Collectors.joining(separator));
-    }
-
-    private static String shortened(String groups) {
-        return ZEROS.matcher(groups)
-                .results()
-                .max(Comparator.comparingInt(Network::zeros))
-                .map(run -> groups.substring(0, run.start()) + "::" + groups.substring(run.end()))
-                .orElse(groups);
-    }
-
-    private static int zeros(MatchResult run) {
-        return run.group().replace(":", "").length();
+        BigInteger value = prefix.shiftLeft(bits - length);
+        InetAddress first =
+                bits == IPV4_BITS
+                        ? InetAddresses.fromIPv4BigInteger(value)
+                        : InetAddresses.fromIPv6BigInteger(value);
+        return InetAddresses.toAddrString(first) + "/" + length;
     }
 }
