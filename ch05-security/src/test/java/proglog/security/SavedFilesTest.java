@@ -181,7 +181,7 @@ final class SavedFilesTest {
         assertThat(renewed.privateKey()).isEqualTo(old.key());
         assertThat(file)
                 .content(StandardCharsets.ISO_8859_1)
-                .startsWith(before.substring(0, before.indexOf('B')))
+                .startsWith(before.split("B\0?E\0?G", 2)[0])
                 .endsWith(before.substring(before.lastIndexOf('#')));
     }
 

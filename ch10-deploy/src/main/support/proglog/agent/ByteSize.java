@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 public final class ByteSize {
 
     private static final Pattern FORM =
-            Pattern.compile("(\\d{1,25})(?: ?(?:b|bytes?)|(\\.\\d{1,9})? ?([kmgt])(ib|i|b))?");
+            Pattern.compile("(\\d{1,25}|[1-9]\\d{0,2}(?:[,_]\\d{3}){1,6})"
+ + "(?: ?(?:b|bytes?)|(\\.\\d{1,9})? ?([kmgt])(ib|i|b))?");
     private static final String PREFIXES = "kmgt";
 
     private ByteSize() {}
@@ -24,7 +25,7 @@ public final class ByteSize {
         if (!parts.matches()) {
             throw new IllegalArgumentException("'%s' is not a number of bytes".formatted(text));
         }
-        String whole = parts.group(1);
+        String whole = parts.group(1).replaceAll("[,_]", "");
         if (parts.group(3) == null) {
             return Long.parseLong(whole);
         }
