@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 public final class ByteSize {
 
     private static final Pattern FORM =
-            Pattern.compile("(\\d{1,25}|[1-9]\\d{0,2}(?:[,_]\\d{3}){1,6})"
- + "(?: ?(?:b|bytes?)|(\\.\\d{1,9})? ?([kmgt])(ib|i|b))?");
+            Pattern.compile(
+                    "(\\d{1,25}|[1-9]\\d{0,2}(?:[,_]\\d{3}){1,6})"
+                            + "(?: ?(?:b|bytes?)|(\\.\\d{1,9})? ?([kmgt])(ib|i|b))?");
     private static final String PREFIXES = "kmgt";
 
     private ByteSize() {}
