@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import proglog.Bytes;
 
-/// Warns of bytes that nobody sees in an editor but that `produce` stores, and of a key delimiter
-/// that no line has. It changes no record, because any bytes may be meant as they are. An input
+/// Warns of bytes that nobody sees in an editor but that `produce` stores, and of keys that are
+/// missing or in quotes. It changes no record, because any bytes may be meant as they are. An input
 /// gets one warning at most. Not thread-safe.
 final class InputCheck {
 
@@ -63,6 +63,11 @@ final class InputCheck {
             if (expectsNoZero && text.contains("\0")) {
                 warn(ZERO_BYTES);
             }
+        }
+        if (hasLines && records == 0 && text(lines.getFirst()).startsWith("\"")) {
+            warn(
+                    "begins with a quote, but -K does not parse CSV: the quotes stay in the key,"
+                            + " and a delimiter between quotes ends it");
         }
     }
 

@@ -49,6 +49,7 @@ final class InputCheckTest {
                 arguments("\357\273\277a\r\n", "", "for its CRLF"),
                 arguments("a\r\nb\r\n", "", "-D '\\r\\n'"),
                 arguments("a\rb\rc\r", "", "CR alone"),
+                arguments("\"Doe, J\",1\n", "-K,", "does not parse CSV"),
                 arguments("a,1\nb,2\n", "-K:", "no line with the key delimiter ':'"));
     }
 
