@@ -26,7 +26,7 @@ record Options(
               ./proglog test ch03        one chapter with its long cases, and the model answers of its stages (an example: kv)
               ./proglog test FrameTest   one class
 
-              --rules      only the formatter's check and the rules: structure, public API, pages
+              --rules      only the formatter's check and the rules: structure and pages
               --all        all that is not slow: long cases, what needs Node or root, and the project's tools, too
               --rest       what --all has and ./proglog test has not
               --slow       tests that take minutes, or start containers or a browser, too

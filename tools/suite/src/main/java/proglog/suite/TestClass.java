@@ -132,7 +132,7 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
         return module.testSources() + "/" + name.replace('.', '/') + ".java";
     }
 
-    /// Whether it checks the structure, the public API or the pages, which takes seconds.
+    /// Whether it checks the structure or the pages, which takes seconds.
     boolean isRule() {
         return tags.contains("rule");
     }
