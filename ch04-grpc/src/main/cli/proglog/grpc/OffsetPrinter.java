@@ -38,12 +38,8 @@ public final class OffsetPrinter {
         this.out = out;
     }
 
-    /// Prints `offsets`, which may be of several records.
-    public void print(OffsetRange offsets) throws IOException {
-        print(OptionalInt.empty(), offsets);
-    }
-
-    /// The same, with the `partition` before each offset or range.
+    /// Prints `offsets`, which may be of several records, with the `partition` before each offset
+    /// or range.
     void print(OptionalInt partition, OffsetRange offsets) throws IOException {
         if (offsets.size() == 0) {
             return;

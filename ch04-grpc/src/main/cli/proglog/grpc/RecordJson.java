@@ -12,7 +12,6 @@ import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 import proglog.Bytes;
-import proglog.LogRecord;
 
 /// Writes records as JSON, on one line. A null value is `null`, and a null key is left out.
 public final class RecordJson {
@@ -30,12 +29,9 @@ public final class RecordJson {
         return Bytes.utf8(start(shown, partition, true) + encoded("value", value) + "}");
     }
 
-    /// With the value as `text`, or as `base64` if it is not text.
-    public static Bytes readable(LogRecord record) {
-        return readable(ShownRecord.of(record), OptionalInt.empty());
-    }
-
-    private static Bytes readable(ShownRecord shown, OptionalInt partition) {
+    /// With the value as `text`, or as `base64` if it is not text, the `key`, or `keyBase64`, and
+    /// the `headers`.
+    static Bytes readable(ShownRecord shown, OptionalInt partition) {
         return Bytes.utf8(
                 start(shown, partition, false)
                         + field(shown.record().value(), "text", "base64")
@@ -44,11 +40,6 @@ public final class RecordJson {
 
     /// The same in pieces, each made when it is asked for: escaped, a value may be six times as
     /// large.
-    public static Iterable<Bytes> readablePieces(LogRecord record) {
-        return readablePieces(ShownRecord.of(record));
-    }
-
-    /// The same with the `key`, or `keyBase64` if it is not text, and the `headers`.
     public static Iterable<Bytes> readablePieces(ShownRecord shown) {
         return readablePieces(shown, OptionalInt.empty());
     }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.OptionalInt;
 import proglog.Bytes;
-import proglog.LogRecord;
 
 /// Prints records, one a line unless a template says otherwise. Not thread-safe.
 final class RecordPrinter {
@@ -35,10 +34,6 @@ final class RecordPrinter {
 
     RecordPrinter(ConsumeOptions.Format format, OutputStream out) {
         this((record, printer) -> printer.line(format, record), out);
-    }
-
-    void print(LogRecord record) throws IOException {
-        print(ShownRecord.of(record));
     }
 
     void print(ShownRecord record) throws IOException {

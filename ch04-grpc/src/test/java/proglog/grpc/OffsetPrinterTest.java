@@ -45,16 +45,16 @@ final class OffsetPrinterTest {
         assertThat(ranges(Format.ranges)).containsExactly("[3, 5)", "[7, 8)");
         assertThat(ranges(Format.brief)).containsExactly("offset 3", "offset 4", "offset 7");
         OffsetPrinter brief = new OffsetPrinter(Format.brief, out);
-        brief.print(new OffsetRange(0, 99));
-        brief.print(new OffsetRange(99, 5000));
+        brief.print(OptionalInt.empty(), new OffsetRange(0, 99));
+        brief.print(OptionalInt.empty(), new OffsetRange(99, 5000));
         brief.end();
         assertThat(lines()).hasSize(101).contains("offset 99").endsWith("offsets [0, 5000)");
     }
 
     private List<String> ranges(Format format) throws IOException {
         OffsetPrinter printer = new OffsetPrinter(format, out);
-        printer.print(new OffsetRange(3, 5));
-        printer.print(new OffsetRange(7, 8));
+        printer.print(OptionalInt.empty(), new OffsetRange(3, 5));
+        printer.print(OptionalInt.empty(), new OffsetRange(7, 8));
         printer.end();
         List<String> printed = lines();
         out.reset();
@@ -89,7 +89,7 @@ final class OffsetPrinterTest {
     private List<String> printed(Format format, LongStream offsets) throws IOException {
         OffsetPrinter printer = new OffsetPrinter(format, out);
         for (long offset : offsets.toArray()) {
-            printer.print(new OffsetRange(offset, offset + 1));
+            printer.print(OptionalInt.empty(), new OffsetRange(offset, offset + 1));
         }
         printer.end();
         List<String> printed = lines();

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.OptionalInt;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Bytes;
@@ -18,7 +19,7 @@ final class RecordJsonTest {
     @ValueSource(strings = {"00", "22c285e282acf09f98800a", "ff01", "80"})
     void writesALargeValueInSmallPieces(String repeated) {
         Bytes value = Bytes.wrap(HexFormat.of().parseHex(repeated.repeat(100_001)));
-        LogRecord record = new LogRecord(7, Instant.EPOCH, value);
+        ShownRecord record = ShownRecord.of(new LogRecord(7, Instant.EPOCH, value));
 
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         for (Bytes piece : RecordJson.readablePieces(record)) {
@@ -26,7 +27,10 @@ final class RecordJsonTest {
             joined.writeBytes(piece.toByteArray());
         }
 
-        assertThat(Arrays.mismatch(joined.toByteArray(), RecordJson.readable(record).toByteArray()))
+        assertThat(
+                        Arrays.mismatch(
+                                joined.toByteArray(),
+                                RecordJson.readable(record, OptionalInt.empty()).toByteArray()))
                 .isEqualTo(-1);
     }
 }

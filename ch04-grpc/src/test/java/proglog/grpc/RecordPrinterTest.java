@@ -28,9 +28,9 @@ final class RecordPrinterTest {
     void printsAValueALine() throws IOException {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.raw, out);
 
-        printer.print(record("one"));
-        printer.print(record(""));
-        printer.print(record("three"));
+        printer.print(ShownRecord.of(record("one")));
+        printer.print(ShownRecord.of(record("")));
+        printer.print(ShownRecord.of(record("three")));
         printer.flush();
 
         assertThat(out).hasToString("one\n\nthree\n");
@@ -40,7 +40,7 @@ final class RecordPrinterTest {
     void printsTheOffsetAndTheTimeAsJson() throws IOException {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.json, out);
 
-        printer.print(record("ä"));
+        printer.print(ShownRecord.of(record("ä")));
         printer.flush();
 
         assertThat(out)
@@ -66,7 +66,8 @@ final class RecordPrinterTest {
 
     private String readable(Bytes value) throws IOException {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.readable, out);
-        printer.print(new LogRecord(7, Instant.parse("2026-11-20T08:00:00Z"), value));
+        printer.print(
+                ShownRecord.of(new LogRecord(7, Instant.parse("2026-11-20T08:00:00Z"), value)));
         printer.flush();
         return out.toString(StandardCharsets.UTF_8);
     }
@@ -80,7 +81,7 @@ final class RecordPrinterTest {
     void printsWhatATemplateSays(String template, String printed) throws IOException {
         RecordPrinter printer = new RecordPrinter(RecordTemplate.parse(template), out);
 
-        printer.print(record("ä"));
+        printer.print(ShownRecord.of(record("ä")));
         printer.flush();
 
         assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo(printed);
@@ -119,14 +120,15 @@ final class RecordPrinterTest {
         printer.flush();
 
         assertThat(out).hasToString("3");
-        assertThatThrownBy(() -> printer.print(record("v"))).hasMessageContaining("needs --topic");
+        assertThatThrownBy(() -> printer.print(ShownRecord.of(record("v"))))
+                .hasMessageContaining("needs --topic");
     }
 
     @Test
     void printsNothingBeforeThereIsEnough() throws IOException {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.raw, out);
 
-        printer.print(record("a"));
+        printer.print(ShownRecord.of(record("a")));
 
         assertThat(out.size()).isZero();
     }
@@ -137,9 +139,9 @@ final class RecordPrinterTest {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.raw, out);
         String value = "x".repeat(length);
 
-        printer.print(record("before"));
-        printer.print(record(value));
-        printer.print(record("after"));
+        printer.print(ShownRecord.of(record("before")));
+        printer.print(ShownRecord.of(record(value)));
+        printer.print(ShownRecord.of(record("after")));
         printer.flush();
 
         assertThat(out.toString(StandardCharsets.UTF_8))
@@ -151,9 +153,9 @@ final class RecordPrinterTest {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.raw, out);
         String value = "x".repeat(BUFFER - 8); // after "before\n" there is room for it alone
 
-        printer.print(record("before"));
-        printer.print(record(value));
-        printer.print(record("after"));
+        printer.print(ShownRecord.of(record("before")));
+        printer.print(ShownRecord.of(record(value)));
+        printer.print(ShownRecord.of(record("after")));
         printer.flush();
 
         assertThat(out.toString(StandardCharsets.UTF_8))

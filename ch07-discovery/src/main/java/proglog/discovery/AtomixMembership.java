@@ -143,12 +143,6 @@ public final class AtomixMembership implements Membership {
         return List.copyOf(all);
     }
 
-    /// Whether a member was found at every seed address. Then [#members] is complete, as far as
-    /// this node can know.
-    public boolean hasMetAll() {
-        return silentSeeds().isEmpty();
-    }
-
     /// The seed addresses at which neither a member nor this node responds, and the DNS names
     /// without an address. It looks the names up, and so may block.
     public List<String> silentSeeds() {
@@ -179,15 +173,6 @@ public final class AtomixMembership implements Membership {
         if (closed.compareAndSet(false, true)) {
             stop();
         }
-    }
-
-    /// The former name of [#stopWithoutLeaving].
-    ///
-    /// @deprecated use [#stopWithoutLeaving]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency
-    public void vanish() {
-        stopWithoutLeaving();
     }
 
     private void leave() {

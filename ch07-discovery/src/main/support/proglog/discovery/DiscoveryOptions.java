@@ -79,11 +79,6 @@ public final class DiscoveryOptions {
         return clusterId;
     }
 
-    /// The seed addresses.
-    public List<String> join() {
-        return List.copyOf(join);
-    }
-
     /// The settings for the membership, without tags.
     public MembershipConfig config() {
         return MembershipConfig.of(nodeName, new HostPort(bind, gossipPort).toString())

@@ -213,9 +213,8 @@ final class AtomixMembershipTest {
 
         dns.set(List.of("127.0.0.1", "127.0.0.2"));
         Background.until(() -> a.silentSeeds().equals(List.of("localhost/127.0.0.2:" + port)));
-        assertThat(a.hasMetAll()).isFalse();
 
         dns.set(List.of("127.0.0.1"));
-        assertThat(a.hasMetAll()).isTrue();
+        assertThat(a.silentSeeds()).isEmpty();
     }
 }

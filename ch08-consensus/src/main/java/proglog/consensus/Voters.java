@@ -48,11 +48,6 @@ public final class Voters implements AutoCloseable {
         this.takesPart = takesPart;
     }
 
-    /// Starts to follow `membership`.
-    public static Voters start(Membership membership, Consensus<?> consensus) {
-        return start(membership, consensus, _ -> true);
-    }
-
     /// Follows `membership`, but adds a node only once it `takesPart`: it may have lost its disk,
     /// and may still count as its former self in Raft. That check may take a few seconds.
     static Voters start(

@@ -37,11 +37,6 @@ public final class BatchView {
                 : Optional.empty();
     }
 
-    /// Whether this node reads packed batches, which it always does.
-    public static boolean readsPacked() {
-        return true;
-    }
-
     /// A buffer for the value of a packed batch, whose array has room for the command's header.
     public static ByteBuffer allocatePacked(int length) {
         int start = BatchCommand.LENGTHS;

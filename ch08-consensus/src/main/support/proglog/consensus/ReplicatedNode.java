@@ -228,11 +228,6 @@ public final class ReplicatedNode implements AutoCloseable {
         return network;
     }
 
-    /// The members of the cluster.
-    public Membership members() {
-        return members;
-    }
-
     /// Transfers leadership to another voter, if this node leads and there is one, so that appends
     /// need not wait for an election when it stops. Takes two seconds at most.
     public void handOver() {

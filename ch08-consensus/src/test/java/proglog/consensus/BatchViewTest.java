@@ -35,7 +35,6 @@ final class BatchViewTest {
 
         BatchView packed = BatchView.of(view.pack(3).command()).orElseThrow();
 
-        assertThat(BatchView.readsPacked()).isTrue();
         assertThat(packed.isPacked()).isTrue();
         assertThat(packed.first()).isEqualTo(Bytes.utf8("abc"));
         assertThat(BatchCommand.decode(packed.command()))

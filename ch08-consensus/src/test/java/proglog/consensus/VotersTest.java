@@ -27,7 +27,7 @@ final class VotersTest {
     private final ScriptedMembership membership = new ScriptedMembership();
     private final ScriptedConsensus<String> consensus =
             new ScriptedConsensus<>(A, new NoMachine(), false);
-    private final Voters voters = Voters.start(membership, consensus);
+    private final Voters voters = Voters.start(membership, consensus, _ -> true);
 
     @AfterEach
     void close() {

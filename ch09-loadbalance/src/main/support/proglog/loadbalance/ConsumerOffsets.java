@@ -7,8 +7,6 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import proglog.Deadline;
 import proglog.cluster.v1.ClusterGrpc;
@@ -40,28 +38,13 @@ public final class ConsumerOffsets {
                 channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    /// The offset of the record that each consumer reads next, by its name. Of a name that several
-    /// principals use, it is that of this client, or else the lowest; [#list] has them all.
-    public Map<String, Long> all() {
-        return byName(list(false));
-    }
-
-    /// The same, but in a named log it leaves out Kafka's consumer groups while they cannot be
-    /// read, and tells `omission` why. It retries a call that fails.
-    public Map<String, Long> available(java.util.function.Consumer<String> omission) {
-        PositionList list = listAvailable();
-        if (!list.omission().isEmpty()) {
-            omission.accept(list.omission());
-        }
-        return byName(list);
-    }
-
     /// All positions with their owners.
     public PositionList list() {
         return list(false);
     }
 
-    /// The same, with the omission and the retries of [#available].
+    /// The same, but in a partition it leaves out Kafka's consumer groups while they cannot be
+    /// read, and the list's omission says why. It retries a call that fails.
     public PositionList listAvailable() {
         return new Attempts(Duration.ofSeconds(TIMEOUT_SECONDS))
                 .make(Deadline.never(), until -> list(true));
@@ -77,17 +60,6 @@ public final class ConsumerOffsets {
         } catch (StatusRuntimeException failure) {
             throw Failures.of(failure);
         }
-    }
-
-    private static Map<String, Long> byName(PositionList list) {
-        Map<String, Long> byName = new TreeMap<>();
-        Map<String, Long> own = new TreeMap<>();
-        for (PositionList.Entry one : list.current()) {
-            (one.owner().equals(list.caller()) ? own : byName)
-                    .merge(one.name(), one.offset(), Math::min);
-        }
-        byName.putAll(own);
-        return byName;
     }
 
     /// Has the next consumer called `name` of the principal `owner` start at `offset`. With an

@@ -15,10 +15,4 @@ public record TopicMessage(
         long offset,
         Instant appendedAt,
         Message message,
-        OptionalLong timestampMillis) {
-
-    /// A record whose producer has given it no timestamp.
-    public TopicMessage(int partition, long offset, Instant appendedAt, Message message) {
-        this(partition, offset, appendedAt, message, OptionalLong.empty());
-    }
-}
+        OptionalLong timestampMillis) {}

@@ -2,9 +2,7 @@ package proglog.loadbalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import proglog.cluster.v1.ListPositionsResponse;
 import proglog.cluster.v1.SavePositionRequest;
@@ -20,25 +18,11 @@ final class ConsumerOffsetsTest {
         var list = ListPositionsResponse.newBuilder();
         list.addPositionsBuilder().setName("billing").setOffset(4);
         channel.willRespond(list.build(), list.build(), list.setOmission("no groups").build());
-        List<String> omissions = new ArrayList<>();
+        var entries = List.of(new PositionList.Entry("billing", "", 4, false));
 
-        assertThat(offsets.all()).isEqualTo(Map.of("billing", 4L));
-        assertThat(offsets.available(omissions::add)).isEqualTo(Map.of("billing", 4L));
-        assertThat(offsets.available(omissions::add)).isEqualTo(Map.of("billing", 4L));
-        assertThat(omissions).containsExactly("no groups");
-    }
-
-    @Test
-    void aNameOfSeveralPrincipalsHasTheOwnOffsetOrElseTheLowest() {
-        var list = ListPositionsResponse.newBuilder().setCaller("me");
-        list.addPositionsBuilder().setName("a").setOffset(1).setIsReplaced(true);
-        list.addPositionsBuilder().setName("a").setOffset(4).setOwner("you");
-        list.addPositionsBuilder().setName("a").setOffset(5).setOwner("they");
-        list.addPositionsBuilder().setName("b").setOffset(7).setOwner("me");
-        list.addPositionsBuilder().setName("b").setOffset(6).setOwner("you");
-        channel.willRespond(list.build());
-
-        assertThat(offsets.all()).isEqualTo(Map.of("a", 4L, "b", 7L));
+        assertThat(offsets.list()).isEqualTo(new PositionList(entries, "", ""));
+        assertThat(offsets.listAvailable()).isEqualTo(new PositionList(entries, "", ""));
+        assertThat(offsets.listAvailable()).isEqualTo(new PositionList(entries, "", "no groups"));
     }
 
     @Test

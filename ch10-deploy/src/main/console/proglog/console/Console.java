@@ -73,11 +73,6 @@ public final class Console implements AutoCloseable {
                 settings);
     }
 
-    /// The same for a node with its data in the working directory, which shows no settings.
-    public static Console of(String name, String address, Supplier<MetricSnapshots> metrics) {
-        return of(name, address, metrics, Path.of(""), List.of());
-    }
-
     /// The gRPC service through which other nodes' consoles read this node's status.
     public BindableService service(ReplicatedLog log) {
         return new StatusService(status(log), settings, consoles);

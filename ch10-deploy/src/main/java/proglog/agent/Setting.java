@@ -1,7 +1,6 @@
 package proglog.agent;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import proglog.consensus.ConsensusConfig;
@@ -251,14 +250,5 @@ public enum Setting {
     /// The setting with this key.
     static Optional<Setting> of(String key) {
         return Arrays.stream(values()).filter(one -> one.key().equals(key)).findFirst();
-    }
-
-    /// The known key most similar to `word`.
-    public static String nearestKey(String word) {
-        return Spelling.nearest(word, keys());
-    }
-
-    private static List<String> keys() {
-        return Arrays.stream(values()).map(Setting::key).toList();
     }
 }

@@ -19,20 +19,6 @@ public record AdminPlace(
         boolean trustsLocalUsers,
         AdminTokens tokens) {
 
-    /// A port that accepts no token.
-    public AdminPlace(
-            InetSocketAddress bind,
-            boolean isOpen,
-            Optional<String> advertised,
-            boolean trustsLocalUsers) {
-        this(bind, isOpen, advertised, trustsLocalUsers, AdminTokens.NONE);
-    }
-
-    /// A port that accepts only certificates.
-    public AdminPlace(InetSocketAddress bind, boolean isOpen, Optional<String> advertised) {
-        this(bind, isOpen, advertised, false);
-    }
-
     static AdminPlace of(Configuration settings, InetSocketAddress bind) {
         return new AdminPlace(
                 bind,

@@ -13,12 +13,6 @@ import proglog.security.Subject;
 /// @param metricsFile has the token whose holder may read health and metrics
 public record AdminTokens(Optional<Path> adminFile, Subject principal, Optional<Path> metricsFile) {
 
-    static final AdminTokens NONE =
-            new AdminTokens(
-                    Optional.empty(),
-                    new Subject(Setting.ADMIN_TOKEN_PRINCIPAL.fallback()),
-                    Optional.empty());
-
     static AdminTokens of(Configuration settings) {
         return new AdminTokens(
                 file(settings, Setting.ADMIN_TOKEN_FILE),

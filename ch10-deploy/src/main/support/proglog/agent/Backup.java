@@ -37,12 +37,7 @@ public final class Backup {
         }
     }
 
-    /// Reads all of `file`, and fails unless it can be restored. Returns a one-line summary.
-    public static String verify(Path file) throws IOException {
-        return verify(BackupSource.of(file));
-    }
-
-    /// The same for a file or a pipe.
+    /// Reads all of `source`, and fails unless it can be restored. Returns a one-line summary.
     public static String verify(BackupSource source) throws IOException {
         return "%s can be restored: it has %s".formatted(source.name(), BackupCheck.verify(source));
     }

@@ -11,14 +11,6 @@ public final class Spelling {
 
     private Spelling() {}
 
-    /// The word in `known` with the smallest edit distance to `word`.
-    public static String nearest(String word, List<String> known) {
-        String lower = word.toLowerCase(Locale.ROOT);
-        return known.stream()
-                .min(Comparator.comparingInt(candidate -> distance(lower, candidate)))
-                .orElseThrow();
-    }
-
     /// The word in `known` of which `word` is probably a typo, the beginning or the last part. Case
     /// and punctuation do not count.
     public static Optional<String> suggestion(String word, List<String> known) {

@@ -162,9 +162,9 @@ final class AgentConfigTest {
                         Setting.USERS_FILE, "pom.xml");
         KafkaConfig chosen = config(flags).kafka().orElseThrow();
 
-        assertThat(usual.advertised()).hasToString("127.0.0.1:9092");
+        assertThat(usual.listeners().getFirst().advertised()).hasToString("127.0.0.1:9092");
         assertThat(usual.usersFile()).contains(Path.of("acl/users.scram"));
-        assertThat(chosen.advertised()).hasToString("k.example:1");
+        assertThat(chosen.listeners().getFirst().advertised()).hasToString("k.example:1");
         assertThat(chosen.usersFile()).contains(Path.of("pom.xml"));
     }
 

@@ -133,7 +133,8 @@ final class BackupFileTest {
     void needsItsDirectoryAndIsNoDirectory() {
         assertThatThrownBy(() -> BackupWriter.create(folder.resolve("missing/x.backup")))
                 .isInstanceOf(NoSuchFileException.class);
-        assertThatThrownBy(() -> Backup.verify(folder)).hasMessageContaining("is a directory");
+        assertThatThrownBy(() -> Backup.verify(BackupSource.of(folder)))
+                .hasMessageContaining("is a directory");
     }
 
     @ParameterizedTest

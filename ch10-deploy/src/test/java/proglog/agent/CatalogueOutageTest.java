@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -24,6 +23,7 @@ import proglog.loadbalance.ConsumerOffsets;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.MessageConsumer;
 import proglog.loadbalance.NamedLog;
+import proglog.loadbalance.PositionList;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
@@ -120,11 +120,11 @@ final class CatalogueOutageTest {
             try (MessageConsumer audit = orders.consumer("audit")) {
                 audit.save();
             }
-            List<String> omissions = new ArrayList<>();
 
-            assertThat(new ConsumerOffsets(orders.values().channel()).available(omissions::add))
-                    .containsOnlyKeys("audit");
-            assertThat(omissions).singleElement().asString().contains("consumer groups");
+            PositionList list = new ConsumerOffsets(orders.values().channel()).listAvailable();
+
+            assertThat(list.current()).map(PositionList.Entry::name).containsExactly("audit");
+            assertThat(list.omission()).contains("consumer groups");
         }
     }
 

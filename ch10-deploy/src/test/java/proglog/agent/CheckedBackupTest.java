@@ -84,7 +84,8 @@ final class CheckedBackupTest {
         Backup.write(channel, file);
         Backup.write(channel, stream);
 
-        assertThat(Backup.verify(file)).endsWith("can be restored: it has the records [0, 1050)");
+        assertThat(Backup.verify(BackupSource.of(file)))
+                .endsWith("can be restored: it has the records [0, 1050)");
         assertThat(file).hasBinaryContent(stream.toByteArray());
     }
 
@@ -96,7 +97,8 @@ final class CheckedBackupTest {
 
         assertThat(parts()).startsWith(BackupResponse.getDefaultInstance());
         Backup.write(channel, file);
-        assertThat(Backup.verify(file)).endsWith("can be restored: it has the records [0, 1050)");
+        assertThat(Backup.verify(BackupSource.of(file)))
+                .endsWith("can be restored: it has the records [0, 1050)");
     }
 
     private List<BackupResponse> parts() {
@@ -131,7 +133,7 @@ final class CheckedBackupTest {
 
         assertThat(folder).isEmptyDirectory();
         Files.write(file, stream.toByteArray());
-        assertThatThrownBy(() -> Backup.verify(file))
+        assertThatThrownBy(() -> Backup.verify(BackupSource.of(file)))
                 .hasMessage("%s is damaged or not complete", file);
     }
 
@@ -159,7 +161,7 @@ final class CheckedBackupTest {
             writer.complete(sent.size());
         }
 
-        assertThatThrownBy(() -> Backup.verify(file))
+        assertThatThrownBy(() -> Backup.verify(BackupSource.of(file)))
                 .hasMessageStartingWith("%s cannot be restored: %s, position ", file, STORE);
     }
 
@@ -171,7 +173,7 @@ final class CheckedBackupTest {
             assertThatThrownBy(() -> slow.complete(0)).hasMessage("%s: it exists already", file);
         }
 
-        assertThat(Backup.verify(file)).contains("can be restored");
+        assertThat(Backup.verify(BackupSource.of(file))).contains("can be restored");
         assertThat(folder).isDirectoryNotContaining("glob:**.part");
     }
 

@@ -24,6 +24,7 @@ import proglog.Consistency;
 import proglog.Deadline;
 import proglog.loadbalance.Consumer;
 import proglog.loadbalance.ConsumerOffsets;
+import proglog.loadbalance.PositionList;
 import proglog.loadbalance.Producer;
 import proglog.loadbalance.Proglog;
 
@@ -106,9 +107,12 @@ final class CutOffClientTest {
                 assertThat(billing.next().offset()).isEqualTo(first);
                 billing.save();
             }
-            assertThat(positions.all()).containsEntry("billing", first + 1);
+            assertThat(positions.list().current())
+                    .filteredOn(one -> one.name().equals("billing"))
+                    .singleElement()
+                    .returns(first + 1, PositionList.Entry::offset);
             client.logs().deletePosition(Optional.empty(), "billing");
-            assertThat(positions.all()).doesNotContainKey("billing");
+            assertThat(positions.list().current()).noneMatch(one -> one.name().equals("billing"));
         }
     }
 

@@ -393,7 +393,7 @@ final class KafkaFaultsTest {
                             Setting.ADVERTISE_ADDR,
                             "inside"));
             settings.put(Setting.ADVERTISE_RPC_ADDR, "outside:1");
-            assertThat(agents.config("a").kafka().orElseThrow().advertised())
+            assertThat(agents.config("a").kafka().orElseThrow().listeners().getFirst().advertised())
                     .hasToString("outside:9092");
 
             settings.put(Setting.KAFKA_PLAINTEXT, "true");

@@ -66,7 +66,8 @@ final class LogGateTest {
     })
     void anAddressIsACredentialOnlyIfTheNodeTrustsItsMachine(
             boolean trusts, String from, boolean hasCertificate, int status) throws Exception {
-        var place = new AdminPlace(new InetSocketAddress(0), false, Optional.empty(), trusts);
+        var none = new AdminTokens(Optional.empty(), new Subject("admin"), Optional.empty());
+        var place = new AdminPlace(new InetSocketAddress(0), false, Optional.empty(), trusts, none);
         Filter gate = new CredentialGate(place, (request, next) -> next.handle(request));
 
         assertThat(status(gate, "GET", "/console/state", from, hasCertificate)).isEqualTo(status);

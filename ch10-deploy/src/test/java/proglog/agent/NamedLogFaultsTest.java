@@ -316,7 +316,8 @@ final class NamedLogFaultsTest {
             Backup.write(client.channel(), file);
         }
         agents.stop("a");
-        assertThat(Backup.verify(file)).endsWith("can be restored: it has 2 partitions");
+        assertThat(Backup.verify(BackupSource.of(file)))
+                .endsWith("can be restored: it has 2 partitions");
 
         try (TestAgents others = TestAgents.in(Files.createDirectory(folder.resolve("other")))) {
             assertThat(new Restore(others.config("a")).from(file)).contains("2 partitions");

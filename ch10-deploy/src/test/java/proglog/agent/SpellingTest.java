@@ -53,8 +53,8 @@ final class SpellingTest {
     void ignoresCase() {
         List<String> known = List.of("data-dir", "rpc-port", "raft-port");
 
-        assertThat(Spelling.nearest("RAFTPORT", known)).isEqualTo("raft-port");
-        assertThat(Spelling.nearest("datadir", known)).isEqualTo("data-dir");
+        assertThat(Spelling.suggestion("RAFTPORT", known)).contains("raft-port");
+        assertThat(Spelling.suggestion("datadir", known)).contains("data-dir");
     }
 
     @ParameterizedTest
@@ -82,6 +82,5 @@ final class SpellingTest {
     void findsTheNearestOfSeveralNearWords() {
         assertThat(Spelling.within(1, "RAFT_PORT", List.of("RAFT_PORTS", "RAFT_PORT")))
                 .contains("RAFT_PORT");
-        assertThat(Setting.nearestKey("rpc-prot")).isEqualTo("rpc-port");
     }
 }

@@ -17,12 +17,6 @@ public record DevListener(
         InetSocketAddress bind,
         BiFunction<InetAddress, InetAddress, HostPort> advertised) {
 
-    /// With the name `PLAINTEXT`.
-    public DevListener(
-            InetSocketAddress bind, BiFunction<InetAddress, InetAddress, HostPort> advertised) {
-        this(Protocol.PLAINTEXT.name(), bind, advertised);
-    }
-
     Listener listener() {
         return new Listener(name, Protocol.PLAINTEXT_WITHOUT_ACL, bind, advertised);
     }

@@ -7,6 +7,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.LogUnavailableException;
 import proglog.named.Partition;
+import proglog.named.Refusal;
 
 /// Writes the failure of one batch into its `response`, as one of Kafka's errors. Not thread-safe.
 record ProduceResult(PartitionProduceResponse response, PipelineOrder.Place place) {
@@ -38,7 +39,7 @@ record ProduceResult(PartitionProduceResponse response, PipelineOrder.Place plac
     }
 
     private static Errors errorOf(IllegalArgumentException rejection) {
-        return Partition.Refusal.of(rejection)
+        return Refusal.of(rejection)
                 .map(refusal ->
                         switch (refusal) {
                             case GAP -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;

@@ -74,7 +74,11 @@ final class ArrivalTest {
 
     @Test
     void hidesANodeThatIsNotAnnouncedYet() {
-        assertThat(by("SSL", "SSL").at(new Broker("self", "", true), true).address()).isEmpty();
+        assertThat(
+                        by("SSL", "SSL")
+                                .at(new Broker("self", "", true, "", 0, List.of()), true)
+                                .address())
+                .isEmpty();
     }
 
     @Test

@@ -13,15 +13,16 @@ final class BrokersTest {
     private static Brokers of(int up, String... names) {
         return new Brokers(
                 IntStream.range(0, names.length)
-                        .mapToObj(i -> new Broker(names[i], "host:1" + i, i < up))
+                        .mapToObj(i -> new Broker(names[i], "host:1" + i, i < up, "", i, List.of()))
                         .toList(),
-                name -> new Broker(name, "", false).id());
+                List.of(names)::indexOf);
     }
 
     @Test
     void takesTheIdsOfTheClusterAlsoForANodeThatIsNoVoter() {
         Brokers brokers =
-                new Brokers(List.of(new Broker("node-12", "host:1", true, "", 7)), _ -> 9);
+                new Brokers(
+                        List.of(new Broker("node-12", "host:1", true, "", 7, List.of())), _ -> 9);
 
         assertThat(Stream.of("node-12", "node-3").map(brokers::id)).containsExactly(7, 9);
     }

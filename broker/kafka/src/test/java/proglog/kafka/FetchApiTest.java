@@ -357,7 +357,7 @@ final class FetchApiTest {
     }
 
     private static void delete(String topic) {
-        broker.topics().delete(broker.topics().partitions(topic).getFirst());
+        broker.delete(topic);
     }
 
     private List<PartitionData> fetchById(FetchRequestData request) {

@@ -33,7 +33,7 @@ final class LeaderHintsTest {
     }
 
     private static LogState create(String topic) {
-        return broker.topics().create(topic, 0, 1, Map.of(), LoneBroker.deadline()).getFirst();
+        return broker.create(topic, 1, Map.of());
     }
 
     private int hintedEpoch(LogState partition, int version, Errors error) {
@@ -64,7 +64,7 @@ final class LeaderHintsTest {
     @Test
     void givesNoHintForAPartitionOfADeletedTopic() {
         LogState old = create("reborn");
-        broker.topics().delete(old);
+        broker.delete(old.getName());
         var _ = create("reborn");
 
         assertThat(hintedEpoch(old, 16, Errors.NOT_LEADER_OR_FOLLOWER)).isEqualTo(-1);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import proglog.Deadline;
 import proglog.consensus.ClusterNode;
@@ -71,7 +72,7 @@ record LoneBroker(Topics topics, TopicIds ids, Parts parts) implements AutoClose
         parts.add(logs, NamedLogs::close);
         var _ = log.consensus().awaitLeader(Limits.PATIENCE);
         var _ = logs.start(log, network, config, 64, ACL, Telemetry.off(), NamedLogs.Backups.NONE);
-        logs.topics().announce(address);
+        logs.topics().announce(address, List.of());
         await(logs.topics()::seemsCurrent);
         return new LoneBroker(logs.topics(), new TopicIds(logs.topics()), parts);
     }
@@ -86,8 +87,20 @@ record LoneBroker(Topics topics, TopicIds ids, Parts parts) implements AutoClose
 
     /// Creates a topic with one partition, and returns that partition.
     Partition create(String topic, Map<String, String> settings) {
-        LogState partition = topics.create(topic, 0, 1, settings, deadline()).getFirst();
-        return topics.led(partition).orElseThrow();
+        return topics.led(create(topic, 1, settings)).orElseThrow();
+    }
+
+    /// Creates a topic, waits for its leaders, and returns its first partition.
+    LogState create(String topic, int partitions, Map<String, String> settings) {
+        return topics.admin()
+                .batch(false, Deadline.never(), Optional.of(deadline()))
+                .create(topic, 0, partitions, settings, List.of())
+                .get()
+                .getFirst();
+    }
+
+    void delete(String topic) {
+        var _ = topics.admin().batch(false).delete(topics.partitions(topic).getFirst()).get();
     }
 
     @Override

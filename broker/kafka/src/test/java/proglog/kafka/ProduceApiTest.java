@@ -152,7 +152,7 @@ final class ProduceApiTest {
         ProduceRequestData old = byId("reborn");
         client.send(old, 13);
         assertThat(error(results(client).getFirst())).isEqualTo(Errors.NONE);
-        broker.topics().delete(broker.topics().partitions("reborn").getFirst());
+        broker.delete("reborn");
         Partition reborn = broker.create("reborn", Map.of());
         client.send(old, 13);
         client.send(byId("reborn"), 13);

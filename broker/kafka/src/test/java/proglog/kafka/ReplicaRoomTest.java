@@ -51,7 +51,7 @@ final class ReplicaRoomTest {
         Partition orders = broker.create("orders", Map.of());
         assertThat(broker.topics().coordinator(deadline())).isPresent();
         Transactions transactions = broker.topics().transactions();
-        ProducerEpoch producer = transactions.init("app", 60_000, Optional.empty(), deadline());
+        ProducerEpoch producer = transactions.init("app", "", 60_000, Optional.empty(), deadline());
         transactions.begin("app", producer, List.of(state("aborts")), true, deadline());
         writeRuns(aborts, producer);
         var _ = transactions.end("app", producer, false, true, (_, _) -> {}, deadline());

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import proglog.named.Topics;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
 
@@ -14,7 +13,8 @@ final class ReplicasApiTest {
     @ParameterizedTest
     @EnumSource(names = {"PHASE_FENCED", "PHASE_JOINING"})
     void listsAMoveWithItsJoiningAndLeavingReplicas(Phase phase) {
-        Brokers brokers = new Brokers(List.of(), name -> new Topics.Broker(name, "", false).id());
+        Brokers brokers =
+                new Brokers(List.of(), name -> Integer.parseInt(name.substring("node-".length())));
         LogState.Builder partition = LogState.newBuilder();
         partition.addCopiesBuilder().setNode("node-1").setPhase(Phase.PHASE_FOUNDER);
         assertThat(ReplicasApi.reassignment(partition.build(), brokers)).isEmpty();

@@ -83,11 +83,11 @@ final class TopicRequestsTest {
     }
 
     private static void create(String topic, int partitions) {
-        var _ = broker.topics().create(topic, 0, partitions, Map.of(), LoneBroker.deadline());
+        var _ = broker.create(topic, partitions, Map.of());
     }
 
     private static void delete(String topic) {
-        broker.topics().delete(broker.topics().partitions(topic).getFirst());
+        broker.delete(topic);
     }
 
     private static Uuid id(String topic) {

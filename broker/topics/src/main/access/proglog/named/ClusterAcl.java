@@ -247,11 +247,6 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
                 () -> file.denies(subject, resource, name, operation));
     }
 
-    /// Whether some topic, which need not exist, is open to `action` of `subject`.
-    public boolean permitsOnSomeTopic(Subject subject, Action action) {
-        return isSomeTopicOpen(subject, action, name -> permits(subject, LOGS + name, action));
-    }
-
     /// Whether `isOpen` holds for one of the topics on which a rule may allow `action`.
     boolean isSomeTopicOpen(Subject subject, Action action, Predicate<String> isOpen) {
         Stream<String> ofRules =
@@ -276,11 +271,6 @@ public final class ClusterAcl implements Authorizer, ServerInterceptor {
     public boolean listsEverything(Subject subject) {
         return storedOnCluster(subject, OPERATION_DESCRIBE).isAllowed()
                 && !denies(subject, EVERYTHING, Action.INSPECT);
-    }
-
-    /// Whether `subject` may see the transactional id `id`, as on Kafka's port.
-    public boolean seesTransaction(Subject subject, String id) {
-        return allows(subject, Resource.RESOURCE_TRANSACTIONAL_ID, id, OPERATION_DESCRIBE);
     }
 
     /// What the file allows, or what it denies, as Kafka's operations.

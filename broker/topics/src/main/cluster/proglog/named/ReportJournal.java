@@ -40,11 +40,6 @@ final class ReportJournal {
         entries.putLast(group, new Entry(now, ++version));
     }
 
-    synchronized CopyReport get(String group) {
-        Entry entry = entries.get(group);
-        return entry == null ? CopyReport.getDefaultInstance() : entry.report();
-    }
-
     synchronized void remove(String group) {
         if (entries.remove(group) != null) {
             removed.putLast(group, ++version);

@@ -26,7 +26,6 @@ import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.consensus.Consensus;
-import proglog.consensus.Share;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Group;
@@ -105,11 +104,6 @@ public final class GroupStore {
     /// The part of that for the groups whose names are of the same family as `name`.
     public long bytesOf(int committer, String name) {
         return holdings().ofFamily(Holder.of(committer, name));
-    }
-
-    /// The used fraction of the fullest share of `limit` that the largest committer has.
-    public double usage(long limit, Share ofCommitter, Share ofFamily) {
-        return holdings().usage(limit, ofCommitter, ofFamily);
     }
 
     /// Whether the stored `group` has members, in either protocol.

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -320,13 +319,6 @@ public final class NamedLogs implements AutoCloseable {
     /// A [#channel] on which `log.v1.Log` reads only the committed records of `replica`.
     public static Channel readCommitted(Channel replica) {
         return IsolationServices.committed(replica);
-    }
-
-    /// A page of the consumer groups, for a caller that `permits` allows an action on an object of
-    /// the ACL.
-    public ListGroupsResponse groups(
-            ListGroupsRequest request, BiPredicate<String, Action> permits, Deadline deadline) {
-        return groups(request, Permissions.by(permits), deadline);
     }
 
     /// A page of the consumer groups that `caller` may see.

@@ -6,13 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import proglog.Deadline;
-import proglog.logs.v1.Retention;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.ListenerReport;
 import proglog.named.v1.LogState;
-import proglog.named.v1.Registry;
 
 /// The topics as Kafka's port sees them. Thread-safe.
 ///
@@ -48,28 +45,7 @@ public final class Topics {
             boolean isUp,
             String zone,
             int id,
-            List<ListenerReport> listeners) {
-
-        /// A node whose listeners are unknown.
-        public Broker(String name, String address, boolean isUp, String zone, int id) {
-            this(name, address, isUp, zone, id, List.of());
-        }
-
-        /// A node with the id that its name suggests.
-        public Broker(String name, String address, boolean isUp, String zone) {
-            this(
-                    name,
-                    address,
-                    isUp,
-                    zone,
-                    BrokerIds.of(name, Registry.getDefaultInstance(), List.of()));
-        }
-
-        /// A node without a zone.
-        public Broker(String name, String address, boolean isUp) {
-            this(name, address, isUp, "");
-        }
-    }
+            List<ListenerReport> listeners) {}
 
     /// The node that leads a partition, and its term.
     public record Leader(String name, long term) {}
@@ -116,11 +92,6 @@ public final class Topics {
         return PartitionNames.isTopic(topic);
     }
 
-    /// The object of the partition `name` in the ACL: its topic, or all groups for their partition.
-    public static String object(String name) {
-        return PartitionNames.object(name);
-    }
-
     /// The topic of the partition `name`.
     public static String ofLog(String name) {
         return PartitionNames.topic(name);
@@ -134,11 +105,6 @@ public final class Topics {
     /// Whether the connections of `listener` have TLS.
     public static boolean isEncrypted(ListenerReport listener) {
         return BrokerAddresses.isEncrypted(listener);
-    }
-
-    /// Tells the other nodes where clients reach this node's `kafka-port`.
-    public void announce(String address) {
-        announce(address, List.of());
     }
 
     /// Tells the other nodes this node's `listeners`. Those of an earlier version read only
@@ -243,41 +209,6 @@ public final class Topics {
                 : Optional.empty();
     }
 
-    /// Adds the partitions `from` up to `to` to a topic that has `from` partitions. Waits for their
-    /// leaders until `deadline`.
-    ///
-    /// @param retention of a new topic; what is not set is taken from the node's settings
-    public void create(String topic, int from, int to, Retention retention, Deadline deadline) {
-        var _ = create(topic, from, to, TopicSettings.merge(retention, Map.of()), deadline);
-    }
-
-    /// Adds partitions with `settings` under Kafka's names. Returns the partitions from `from` on.
-    public List<LogState> create(
-            String topic, int from, int to, Map<String, String> settings, Deadline deadline) {
-        List<LogState> created =
-                admin().batch(false)
-                        .create(topic, from, to, settings, List.of())
-                        .get()
-                        .subList(from, to);
-        var _ = changes.awaitLeaders(created, deadline);
-        return created;
-    }
-
-    /// Creates a topic for which [#create] still succeeds while it is empty.
-    public void createOnFirstUse(String topic, int partitions) {
-        var _ = admin().batch(false).createOnFirstUse(topic, partitions).get();
-    }
-
-    /// Fails if [#create] would, and changes nothing.
-    public void check(String topic, int from, int to, Retention retention) {
-        var _ = check(topic, from, to, TopicSettings.merge(retention, Map.of()));
-    }
-
-    /// Validates a creation with `settings`. Returns what the first partition would be.
-    public LogState check(String topic, int from, int to, Map<String, String> settings) {
-        return admin().batch(true).create(topic, from, to, settings, List.of()).get().getFirst();
-    }
-
     /// All settings of the topic whose first partition is `first`, by name.
     public List<TopicSetting> settings(LogState first) {
         return new TopicSettings(first).describe(usual(), node.config().segmentBytes());
@@ -286,22 +217,6 @@ public final class Topics {
     /// A partition that has only the node's defaults for topics.
     public LogState usual() {
         return changes.usual();
-    }
-
-    /// Changes what is set in `retention`, for the topic whose first partition is `first`.
-    public void configure(LogState first, Retention retention) {
-        configure(first, chosen -> chosen.putAll(TopicSettings.merge(retention, Map.of())), false);
-    }
-
-    /// Lets `change`, which must be idempotent, edit the chosen settings of that topic atomically.
-    public void configure(
-            LogState first, Consumer<Map<String, String>> change, boolean onlyChecks) {
-        var _ = admin().batch(onlyChecks).configure(first, change).get();
-    }
-
-    /// Deletes the topic whose first partition is `first`.
-    public void delete(LogState first) {
-        var _ = admin().batch(false).delete(first).get();
     }
 
     /// The node that leads `partition`, unless it is down.
@@ -367,15 +282,8 @@ public final class Topics {
                 .map(Replica::groups);
     }
 
-    /// The memory in which the replicas on this node remember idempotent producers.
-    public long producerBytes() {
-        long now = System.currentTimeMillis();
-        return routes.reconciler().replicas().stream()
-                .mapToLong(replica -> replica.partition().producerHoldings(now).total())
-                .sum();
-    }
-
-    /// Shares `maxBytes` of that memory among the topics, and as much again for transactions.
+    /// Shares `maxBytes` of memory for idempotent producers among the topics, and as much again for
+    /// transactions.
     public ReplicaRoom room(long maxBytes) {
         return new ReplicaRoom(routes, maxBytes);
     }

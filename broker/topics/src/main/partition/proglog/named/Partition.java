@@ -3,7 +3,6 @@ package proglog.named;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,34 +48,6 @@ public final class Partition implements CommitLog {
     private final Traffic traffic;
     private final CommitLog metered;
     private final Takeover takeover;
-
-    /// Why a leader rejects a batch with a [Stamp].
-    public enum Refusal {
-        /// The batch before it is not stored.
-        GAP,
-        /// The same producer has appended with a later epoch.
-        OLD_EPOCH,
-        /// The producer is unknown, and may still retry an earlier batch; see [FirstBatches].
-        FORGOTTEN,
-        /// The batch is transactional, but its transaction is not open in the partition.
-        NO_TRANSACTION,
-        /// The partition remembers as many aborted transactions as it can.
-        TOO_MANY_ABORTS;
-
-        private Rejection rejection() {
-            return proglog.named.Refusal.valueOf(name()).rejection();
-        }
-
-        // A reader's `Sequences` of an earlier release imports this type, and calls this method.
-        IllegalArgumentException exception() {
-            return rejection().exception();
-        }
-
-        /// What an append has failed with, on this node or on the leader.
-        public static Optional<Refusal> of(IllegalArgumentException failure) {
-            return Arrays.stream(values()).filter(one -> one.rejection().caused(failure)).findAny();
-        }
-    }
 
     /// Takes the result of a [#read]. The last two methods return whether the reader wants more.
     public interface Reader {
@@ -261,11 +232,6 @@ public final class Partition implements CommitLog {
         return settings().usesAppendTime();
     }
 
-    /// When its topic, which was created on first use, first got more partitions; or 0.
-    public long grownMillis() {
-        return settings().partition().getGrownMillis();
-    }
-
     /// The timestamp of the committed batch that begins at `offset`, and has the time of its
     /// append.
     public long appendMillis(long offset) {
@@ -350,19 +316,9 @@ public final class Partition implements CommitLog {
         return log;
     }
 
-    /// The same log, whose appends and reads count in the metrics. The caller does not close it.
-    public CommitLog metered() {
-        return metered;
-    }
-
     /// Whether all nodes read a [KafkaBatch] as it was sent, or the partition has one already.
     public boolean takesKafkaBatches() {
         return state.hasKafkaBatches() || allReadFormat.test(ClusterFormat.KAFKA_BATCHES);
-    }
-
-    /// Whether each new record needs a key.
-    public boolean isCompacted() {
-        return settings().compacts();
     }
 
     /// The offset below which records are compacted.

@@ -6,7 +6,6 @@ import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -136,33 +135,6 @@ public final class ClusterAdmin {
     /// Begins a batch that waits for no leaders.
     public TopicBatch batch(boolean onlyChecks) {
         return batch(onlyChecks, Deadline.never(), Optional.empty());
-    }
-
-    /// Adds partitions to a topic that has `from`, as [Topics#create] does, and returns the topic's
-    /// first partition.
-    ///
-    /// @param replicas the names of the nodes of each new partition, the preferred leader first
-    public LogState createOn(
-            List<List<String>> replicas,
-            String topic,
-            int from,
-            Map<String, String> settings,
-            boolean onlyChecks,
-            Deadline leaders) {
-        return batch(onlyChecks, Deadline.never(), Optional.of(leaders))
-                .create(topic, from, from + replicas.size(), settings, replicas)
-                .get()
-                .getFirst();
-    }
-
-    /// Begins to move the replicas of `partition` to `nodes`, of which the first is to lead.
-    public void reassign(LogState partition, List<String> nodes, Deadline deadline) {
-        var _ = batch(false, deadline, Optional.empty()).reassign(partition, nodes).get();
-    }
-
-    /// Begins to return the replicas of `partition` to where they were before its present move.
-    public void cancelReassignment(LogState partition, Deadline deadline) {
-        reassign(partition, ExplicitAssignment.before(partition).nodes(), deadline);
     }
 
     void handToPreferred(LogState partition) {

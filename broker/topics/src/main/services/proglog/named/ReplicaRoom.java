@@ -133,11 +133,6 @@ public final class ReplicaRoom {
         return gate.mayUse(ClusterFormat.SHARES) ? principal : "";
     }
 
-    /// Like the next method, for a producer whose principal is not known.
-    public Optional<String> obstacleToProducer(LogState partition, Partition led, long producer) {
-        return obstacleToProducer(partition, led, producer, "");
-    }
-
     /// Why `producer` must wait; empty if that leader has room or knows it. Does not block.
     public Optional<String> obstacleToProducer(
             LogState partition, Partition led, long producer, String principal) {

@@ -115,11 +115,8 @@ public final class TopicBatch {
     }
 
     /// The same for a consumer group. The groups of a request share a change of their own.
-    public Supplier<?> configureGroup(String group, Consumer<Map<String, String>> change) {
-        return configureGroup(group, "", change);
-    }
-
-    /// The same for a `principal`, in whose share a group's first setting counts.
+    ///
+    /// @param principal in whose share a group's first setting counts
     public Supplier<?> configureGroup(
             String group, String principal, Consumer<Map<String, String>> change) {
         GroupEntries entries = new GroupEntries(node.registry());

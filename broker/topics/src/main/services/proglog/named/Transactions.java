@@ -71,20 +71,6 @@ public final class Transactions {
         routes.node().registry().use(ClusterFormat.TRANSACTIONS, "transactions", deadline);
     }
 
-    /// The memory in which the replicas on this node remember transactions and aborted records.
-    public long bytes() {
-        long now = System.currentTimeMillis();
-        return routes.reconciler().replicas().stream()
-                .mapToLong(replica -> replica.partition().transactions().bytes(now))
-                .sum();
-    }
-
-    /// Like the next method, for a producer whose principal is not known.
-    public ProducerEpoch init(
-            String id, int timeoutMillis, Optional<ProducerEpoch> present, Deadline deadline) {
-        return init(id, "", timeoutMillis, present, deadline);
-    }
-
     /// Gives `id` a producer, after it has aborted the transaction of the one before.
     ///
     /// @param principal in whose share of the memory the id counts from now on

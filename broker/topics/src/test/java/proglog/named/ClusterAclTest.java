@@ -241,8 +241,7 @@ final class ClusterAclTest {
         "app logs/a write;User:* logs/* deny write, false"
     })
     void findsWhetherSomeTopicMayBeWritten(String lines, boolean expected) {
-        assertThat(acl(rules(lines.split(";"))).permitsOnSomeTopic(APP, Action.PRODUCE))
-                .isEqualTo(expected);
+        assertThat(writesSomeTopic(acl(rules(lines.split(";"))))).isEqualTo(expected);
     }
 
     @Test
@@ -261,13 +260,24 @@ final class ClusterAclTest {
                 };
 
         assertThat(
-                        new ClusterAcl(matcher, () -> AccessVersion.EMPTY, () -> Stream.of("pay"))
-                                .permitsOnSomeTopic(APP, Action.PRODUCE))
+                        writesSomeTopic(
+                                new ClusterAcl(
+                                        matcher,
+                                        () -> AccessVersion.EMPTY,
+                                        () -> Stream.of("pay"))))
                 .isTrue();
         assertThat(
-                        new ClusterAcl(matcher, () -> AccessVersion.EMPTY, () -> Stream.of("other"))
-                                .permitsOnSomeTopic(APP, Action.PRODUCE))
+                        writesSomeTopic(
+                                new ClusterAcl(
+                                        matcher,
+                                        () -> AccessVersion.EMPTY,
+                                        () -> Stream.of("other"))))
                 .isFalse();
+    }
+
+    private static boolean writesSomeTopic(ClusterAcl acl) {
+        return acl.isSomeTopicOpen(
+                APP, Action.PRODUCE, name -> acl.permits(APP, "logs/" + name, Action.PRODUCE));
     }
 
     @Test

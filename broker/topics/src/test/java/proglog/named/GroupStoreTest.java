@@ -207,8 +207,8 @@ final class GroupStoreTest {
 
         assertThat(store.bytesOf(1)).isEqualTo(3 * one);
         assertThat(store.bytesOf(1, "job-3")).isEqualTo(2 * one);
-        assertThat(store.usage(12 * one, new Share(4), new Share(8))).isEqualTo(0.5);
-        assertThat(store.usage(9 * one, new Share(8), new Share(2))).isEqualTo(1.0);
+        assertThat(store.holdings().usage(12 * one, new Share(4), new Share(8))).isEqualTo(0.5);
+        assertThat(store.holdings().usage(9 * one, new Share(8), new Share(2))).isEqualTo(1.0);
 
         List.of("job-1", "job-2", "audit").forEach(name -> change(group(name).setIsDeleted(true)));
         assertThat(List.of(store.bytes(), store.bytesOf(1), store.bytesOf(1, "job-3")))

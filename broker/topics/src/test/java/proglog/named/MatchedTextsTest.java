@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import proglog.grpc.RejectedException;
-import proglog.named.Partition.Refusal;
 import proglog.named.Replica.Values;
 
 /// Released nodes and clients recognise these failures by their text, so the texts never change.

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.OffsetRange;
 import proglog.consensus.BatchView;
-import proglog.named.Partition.Refusal;
 import proglog.named.v1.Group;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Roster;

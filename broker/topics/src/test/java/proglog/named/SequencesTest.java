@@ -24,7 +24,6 @@ import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.Producers;
-import proglog.named.Partition.Refusal;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Recovery;
 

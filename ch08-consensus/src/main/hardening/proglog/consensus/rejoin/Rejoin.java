@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import proglog.BackgroundThread;
 import proglog.consensus.ClusterIdentity;
 import proglog.consensus.ClusterNode;
@@ -16,7 +14,6 @@ import proglog.consensus.Consensus;
 import proglog.consensus.PeerNetwork;
 import proglog.discovery.AtomixMembership;
 import proglog.discovery.ClusterChoice;
-import proglog.discovery.Member;
 import proglog.discovery.Membership;
 
 /// Keeps a node with an empty disk from voting until its cluster has removed its former vote. Thread-safe; one thread calls the methods in their order.
@@ -94,30 +91,11 @@ public final class Rejoin implements AutoCloseable {
     ///
     /// @param expected how many nodes must be there at least
     public boolean mayBootstrap(AtomixMembership gossip, int expected) throws IOException {
-        return mayBootstrap(expected, gossip::members, gossip::silentSeeds);
-    }
-
-    /// The same for a caller that cannot name the silent seeds.
-    ///
-    /// @param members the members known now
-    /// @param hasMetAll whether a member was found at every configured address
-    public boolean mayBootstrap(
-            Supplier<List<Member>> members, BooleanSupplier hasMetAll, int expected)
-            throws IOException {
-        return mayBootstrap(
-                expected,
-                members,
-                () -> hasMetAll.getAsBoolean() ? List.of() : List.of("its seeds"));
-    }
-
-    private boolean mayBootstrap(
-            int expected, Supplier<List<Member>> members, Supplier<List<String>> silentSeeds)
-            throws IOException {
         BootstrapCheck check =
                 new BootstrapCheck(
                         self.name(),
-                        members,
-                        silentSeeds,
+                        gossip::members,
+                        gossip::silentSeeds,
                         address -> RejoinCall.ask(network.channel(address), self),
                         expected,
                         PATIENCE);

@@ -3,8 +3,8 @@ package proglog.raft.sim;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// How much of Raft a run needs, by the stages of the lesson, which are finer than a [Scope]. Each
-/// milestone includes those before it.
+/// How much of Raft a run needs, by the stages of the lesson. Each milestone includes those before
+/// it.
 enum Milestone {
     /// Elections on a bad network. No client appends, and no server crashes.
     ELECTIONS,

@@ -23,10 +23,6 @@ public final class Simulator {
     }
 
     /// A simulator whose runs end at the first step that breaks a rule.
-    public static Simulator of(RaftServer.Factory factory, Scope scope) {
-        return of(factory, scope.milestone());
-    }
-
     static Simulator of(RaftServer.Factory factory, Milestone scope) {
         return new Simulator(new Subject(RaftDriver.of(factory), scope, true));
     }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.Set;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,7 +47,7 @@ import proglog.grpc.WaitNotice;
             "  proglog backup --verify monday.backup.gz",
             "  zstd -dc monday.backup.zst | proglog backup --verify -"
         })
-public final class BackupCommand extends ClientCommand {
+final class BackupCommand extends ClientCommand {
 
     private static final Set<Path> STANDARD_OUTPUT = Set.of(Path.of("-"), Path.of("/dev/stdout"));
     private static final int FILE_TYPE = 0xF000; // S_IFMT of stat(2)
@@ -75,20 +74,9 @@ public final class BackupCommand extends ClientCommand {
                             + " This needs no cluster.")
     private Optional<Path> checked = Optional.empty();
 
-    /// For this process's environment.
-    public BackupCommand() {
-        this(CommandContext.system());
-    }
-
     BackupCommand(CommandContext context) {
         super(context);
         this.context = context;
-    }
-
-    /// The command, for use alone or as a subcommand of `proglog`.
-    public static CommandLine commandLine() {
-        return new CommandLine(new BackupCommand())
-                .setExecutionExceptionHandler(new CommandErrors());
     }
 
     @Override

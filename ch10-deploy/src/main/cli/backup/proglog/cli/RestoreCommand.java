@@ -2,7 +2,6 @@ package proglog.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import proglog.agent.AgentConfig;
@@ -31,7 +30,7 @@ import proglog.grpc.Terminal;
             "Into a local cluster:",
             "  proglog up --restore monday.backup.gz"
         })
-public final class RestoreCommand extends SettingsCommand {
+final class RestoreCommand extends SettingsCommand {
 
     @Option(
             names = "--from",
@@ -44,18 +43,8 @@ public final class RestoreCommand extends SettingsCommand {
 
     private final Terminal terminal;
 
-    /// For this process's standard input.
-    public RestoreCommand() {
-        this(Terminal.system());
-    }
-
     RestoreCommand(Terminal terminal) {
         this.terminal = terminal;
-    }
-
-    /// The command, for use alone or as a subcommand of `proglog`.
-    public static CommandLine commandLine() {
-        return commandLine(new RestoreCommand());
     }
 
     @Override

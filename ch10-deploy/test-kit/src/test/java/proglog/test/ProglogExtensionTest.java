@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
 import proglog.agent.Backup;
+import proglog.agent.BackupSource;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
 import proglog.named.v1.BalancerGrpc;
@@ -57,7 +58,7 @@ final class ProglogExtensionTest {
 
         assertThat(Backup.write(proglog.channel(), file)).startsWith("wrote ");
 
-        assertThat(Backup.verify(file)).contains("can be restored");
+        assertThat(Backup.verify(BackupSource.of(file))).contains("can be restored");
         assertThat(file).content(StandardCharsets.ISO_8859_1).contains("pen: 2");
     }
 

@@ -165,7 +165,7 @@ final class ChartValuesTest {
                 AgentConfig.of(
                         Configuration.read(Map.of(Setting.CONFIG_FILE, file.toString()), Map.of()));
 
-        assertThat(node.kafka().orElseThrow().advertised())
+        assertThat(node.kafka().orElseThrow().listeners().getFirst().advertised())
                 .hasToString("proglog-1.example.com:9092");
         assertThat(new ChartReferences(objects, Map.of()).all("Service"))
                 .hasSize(5)

@@ -59,11 +59,6 @@ public final class PendingRequests implements AutoCloseable {
         }
     }
 
-    /// Requests that are not watched yet: see [#start].
-    public PendingRequests() {
-        this(new AtomicLong(), MAX_COMMANDS);
-    }
-
     private PendingRequests(AtomicLong sharedBytes, int maxCommands) {
         this.sharedBytes = sharedBytes;
         this.maxCommands = maxCommands;

@@ -182,11 +182,8 @@ public record NodeFiles(Path directory) {
     /// cluster. The new cluster has this node's records; all others are lost. It needs another id,
     /// so that it rejects the remaining nodes of the former cluster, and it gets a new
     /// [ClusterIdentity], so that it also rejects another recovery of that cluster.
-    public Held recover(ConsensusConfig config, String clusterId) throws IOException {
-        return recover(config, clusterId, List.of());
-    }
-
-    /// The same; the new cluster begins by applying `commands`, which hold no records.
+    ///
+    /// @param commands what the new cluster applies first; they hold no records
     public Held recover(ConsensusConfig config, String clusterId, List<Bytes> commands)
             throws IOException {
         return recover(config, clusterId, commands, 0, ClusterIdentity.draw("recovered"));

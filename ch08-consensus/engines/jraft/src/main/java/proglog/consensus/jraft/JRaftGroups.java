@@ -33,14 +33,8 @@ public final class JRaftGroups {
 
     /// The same beside the node's own group `cluster`, whose rate of catching up they share.
     ///
-    /// `quota` says why so many bytes of entries may not be written now. A group then waits as for
-    /// a full disk, but it still elects leaders and enforces its retention.
-    public JRaftGroups(
-            ConsensusConfig node, Consensus<?> cluster, LongFunction<Optional<String>> quota) {
-        this(node, cluster, quota, quota);
-    }
-
-    /// The same with a quota of its own for entries without records.
+    /// Each quota says why so many bytes of entries may not be written now. A group then waits as
+    /// for a full disk, but it still elects leaders and enforces its retention.
     public JRaftGroups(
             ConsensusConfig node,
             Consensus<?> cluster,

@@ -60,6 +60,7 @@ final class JRaftGroupsTest {
                     new JRaftGroups(
                             ConsensusConfig.of(node.node(), folder),
                             node.consensus(),
+                            _ -> Optional.empty(),
                             _ -> Optional.empty());
             for (int i = 0; i < GROUPS; i++) {
                 PeerNetwork network = node.network().group("group-" + i);

@@ -102,7 +102,7 @@ final class NodeFilesTest {
     void installsAReceivedSnapshotBeforeARecovery() throws IOException {
         NodeFiles behind = stoppedBeforeAnInstallation();
 
-        NodeFiles.Held held = behind.recover(ConsensusConfig.of(A, target), "theirs");
+        NodeFiles.Held held = behind.recover(ConsensusConfig.of(A, target), "theirs", List.of());
 
         assertThat(held.offsets()).isEqualTo(new OffsetRange(0, 80));
         try (RaftLog log = Logs.open(target)) {
@@ -172,7 +172,7 @@ final class NodeFilesTest {
 
     @Test
     void recoversAsTheOnlyVoterWithANewClusterId() throws IOException {
-        NodeFiles.Held held = node.recover(ConsensusConfig.of(A, source), "new");
+        NodeFiles.Held held = node.recover(ConsensusConfig.of(A, source), "new", List.of());
 
         assertThat(held).isEqualTo(new NodeFiles.Held(new OffsetRange(0, 100), 4));
         assertThat(node.clusterId()).isEqualTo("new");
@@ -185,15 +185,16 @@ final class NodeFilesTest {
     void recoversInANewTerm() throws IOException {
         StableStore.open(source).setTerm(7);
 
-        assertThat(node.recover(ConsensusConfig.of(A, source), "new").term()).isEqualTo(8);
+        assertThat(node.recover(ConsensusConfig.of(A, source), "new", List.of()).term())
+                .isEqualTo(8);
     }
 
     @Test
     void recoversOnlyUnderItsOwnName() {
-        assertThatThrownBy(() -> node.recover(ConsensusConfig.of(B, source), "new"))
+        assertThatThrownBy(() -> node.recover(ConsensusConfig.of(B, source), "new", List.of()))
                 .isInstanceOf(IOException.class)
                 .hasMessage(source + " belongs to node 'a', not to node 'b'");
-        assertThatThrownBy(() -> node.recover(ConsensusConfig.of(A, source), "ours"))
+        assertThatThrownBy(() -> node.recover(ConsensusConfig.of(A, source), "ours", List.of()))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("the cluster id is 'ours' already");
         assertThatThrownBy(() -> new DirectoryOwner("ours", "b").claim(source))
@@ -208,12 +209,12 @@ final class NodeFilesTest {
     void doesNotRecoverAnEmptyDirectory() throws IOException {
         NodeFiles empty = new NodeFiles(target);
         ConsensusConfig config = ConsensusConfig.of(A, target);
-        assertThatThrownBy(() -> empty.recover(config, "new"))
+        assertThatThrownBy(() -> empty.recover(config, "new", List.of()))
                 .isInstanceOf(IOException.class)
                 .hasMessage(target + " holds no node's data");
 
         new DirectoryOwner("ours", "a").claim(target);
-        assertThatThrownBy(() -> empty.recover(config, "new"))
+        assertThatThrownBy(() -> empty.recover(config, "new", List.of()))
                 .isInstanceOf(IOException.class)
                 .hasMessage(target + " holds no entries to recover");
     }
