@@ -98,7 +98,6 @@ final class CommandReferenceTest {
         return parent.subcommands().values().stream()
                 .distinct()
                 .map(CommandLine::getCommandSpec)
-                .filter(one -> !one.usageMessage().hidden())
                 .flatMap(one -> Stream.concat(Stream.of(one), below(one)));
     }
 

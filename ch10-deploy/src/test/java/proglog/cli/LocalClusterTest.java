@@ -110,7 +110,8 @@ final class LocalClusterTest {
     void growsByANodeAndShrinksAgain() throws IOException {
         try (TestCli cli = TestCli.withQuickNodes(folder)) {
             assertThat(cli.run("up", "--zones", "a,b,c").exitCode()).isZero();
-            assertThat(cli.run("log", "create", "orders", "--partitions", "4").exitCode()).isZero();
+            assertThat(cli.run("topic", "create", "orders", "--partitions", "4").exitCode())
+                    .isZero();
             assertThat(cli.run("up", "4").printed()).contains("./proglog rebalance");
             assertThat(cli.run("status").printed()).containsPattern("node-3 .* a\n");
 
@@ -204,8 +205,8 @@ final class LocalClusterTest {
 
     private static void keepsKeysInAPartition(TestCli cli) {
         assertThat(cli.run("consume", "--log", "orders").printed()).contains("topic create orders");
-        assertThat(cli.run("log", "create", "orders", "--retain-age", "1 week").printed())
-                .contains("records for 7d", "leader");
+        assertThat(cli.run("topic", "create", "orders", "--retain-age", "1 week").printed())
+                .isEqualTo("created orders with 1 partition\n");
         var lines =
                 new ByteArrayInputStream("4711\tpen\tred\nink\n".getBytes(StandardCharsets.UTF_8));
 
@@ -224,16 +225,16 @@ final class LocalClusterTest {
     }
 
     private static void managesAPartition(TestCli cli, String replicas) {
-        assertThat(cli.run("log", "create", "orders").exitCode()).isEqualTo(2);
-        assertThat(cli.run("log", "create", "orders", "--if-absent").exitCode()).isZero();
+        assertThat(cli.run("topic", "create", "orders").exitCode()).isEqualTo(2);
+        assertThat(cli.run("topic", "create", "orders", "--if-absent").exitCode()).isZero();
         assertThat(cli.run("log", "list").printed()).contains("[0, 2)", replicas);
         assertThat(cli.run("log", "move", "--from", "node-0").printed())
                 .contains("add a node first");
-        assertThat(cli.run("log", "configure", "orders", "--retain-bytes", "1.5GiB").printed())
+        assertThat(cli.run("topic", "configure", "orders", "--retain-bytes", "1.5GiB").printed())
                 .isEqualTo("orders keeps records up to 1.5 GiB, and for 7d\n");
 
-        assertThat(cli.run("log", "delete", "orders").printed()).contains("add --yes");
-        assertThat(cli.run("log", "delete", "orders", "--yes").printed())
+        assertThat(cli.run("topic", "delete", "orders").printed()).contains("add --yes");
+        assertThat(cli.run("topic", "delete", "orders", "--yes").printed())
                 .isEqualTo("deleted orders\n");
     }
 

@@ -35,32 +35,11 @@ final class LogCommandsTest {
     }
 
     @Test
-    void printsALogThatItHasCreatedOrFound() {
-        assertThat(node.rows(0, "log create new")).startsWith("log|new", "offsets|[0, 0)");
-        assertThat(node.rows(0, "log create t --partitions 2 --if-absent"))
-                .endsWith("t|[0, 3)|0 B|a", "t:1|[0, 1)|0 B|a");
-        assertThat(node.changes).containsExactly("create new 1 {}");
-    }
-
-    @Test
-    void describesAndConfiguresOnePartition() {
+    void describesOnePartition() {
         node.change("t:1", log -> log.setIsStale(true));
 
         assertThat(node.run("log describe t:1").printed())
                 .contains("use ./proglog topic describe t", "[0, 1)", LogTables.STALE);
-        assertThat(node.rows(0, "log configure t --retain-age 1h"))
-                .containsExactly("t keeps records for 1h");
-    }
-
-    @Test
-    void deletesALogAndWarnsOfItsSurvivors() {
-        node.add("kafka:groups");
-
-        assertThat(node.run("log delete u").printed())
-                .startsWith("deleted u")
-                .contains("b did not respond");
-        node.rows(0, "log delete kafka:groups --discard-group-offsets");
-        assertThat(node.changes).containsExactly("delete u", "delete kafka:groups");
     }
 
     @Test
@@ -105,11 +84,7 @@ final class LogCommandsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "log create t, 2, it exists",
-        "log configure t, 2, say what to change",
-        "log delete t, 1, add --yes",
-        "log delete t:1, 1, has the records",
-        "log delete u --discard-group-offsets, 2, is only for kafka:groups",
+        "topic delete u --discard-group-offsets, 2, is only for kafka:groups",
         "topic delete kafka:groups u --discard-group-offsets, 2, is only for kafka:groups",
         "topic delete kafka:groups --yes, 2, topic delete kafka:groups --discard-group-offsets",
         "positions billing --log u --reset first --delete, 2, use either",
@@ -167,7 +142,7 @@ final class LogCommandsTest {
             strings = {
                 "log list",
                 "log describe u",
-                "log trim u --all",
+                "topic trim u --offset end",
                 "topic list",
                 "topic create new",
                 "groups",

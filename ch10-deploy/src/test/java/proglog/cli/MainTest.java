@@ -43,17 +43,6 @@ final class MainTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"create", "configure", "delete", "trim"})
-    void hidesALogCommandThatTopicHasReplaced(String command) {
-        assertThat(run("log", "--help")).isZero();
-        assertThat(printed.toString()).contains("\n  move ").doesNotContain("\n  " + command);
-        assertThat(run("completion")).isZero();
-        assertThat(printed.toString()).contains("_log_move").doesNotContain("_log_" + command);
-        assertThat(run("log", command, "--help")).isZero();
-        assertThat(printed.toString()).contains("topic %s replaces".formatted(command));
-    }
-
-    @ParameterizedTest
     @CsvSource({"produce", "consume", "offsets", "positions"})
     void theFirstExampleNamesATopic(String command) {
         assertThat(run(command, "--help")).isZero();
@@ -86,13 +75,12 @@ final class MainTest {
                     """
                     consume --folow | '--folow'; did you mean '--follow'?
                     consume --form=3 | '--form'; did you mean '--from'?
-                    log create a --partition 3 | '--partition'; did you mean '--partitions'?
+                    topic create a --partition 3 | '--partition'; did you mean '--partitions'?
                     log lsit | 'lsit'; did you mean 'list'?
-                    log craete | unknown command 'craete'
                     log purge | unknown command 'purge'
                     consume -x | unknown option '-x'
-                    log trim a --force | unknown option '--force'
-                    log create a --replication-factor 3 | or one on each node of a smaller cluster
+                    log recover a --force | unknown option '--force'
+                    topic configure a --replication-factor 3 | or one on each node of a smaller cluster
                     topic --create --topic orders | use proglog topic create
                     topic configure orders --partitions 6 | grow <name> --partitions <total>
                     log describe --topic orders | proglog log describe <name>

@@ -39,8 +39,8 @@ final class PartitionCommandsTest {
     void start(@TempDir Path folder) throws IOException {
         cli = TestCli.withQuickNodes(folder);
         assertThat(cli.run("up", "1").exitCode()).isZero();
-        assertThat(cli.run("log", "create", "orders", "--partitions", "3").exitCode()).isZero();
-        assertThat(cli.run("log", "create", "single").exitCode()).isZero();
+        assertThat(cli.run("topic", "create", "orders", "--partitions", "3").exitCode()).isZero();
+        assertThat(cli.run("topic", "create", "single").exitCode()).isZero();
     }
 
     @AfterAll
@@ -101,9 +101,9 @@ final class PartitionCommandsTest {
 
     @Test
     void onlyItsOwnOptionDeletesTheLogOfTheGroups() {
-        assertThat(cli.run("log", "delete", "kafka:groups", "--yes").printed())
+        assertThat(cli.run("topic", "delete", "kafka:groups", "--yes").printed())
                 .contains("is internal", "--discard-group-offsets");
-        assertThat(cli.run("log", "delete", "single", "--discard-group-offsets").exitCode())
+        assertThat(cli.run("topic", "delete", "single", "--discard-group-offsets").exitCode())
                 .isEqualTo(2);
     }
 
@@ -137,7 +137,7 @@ final class PartitionCommandsTest {
 
     @Test
     void aTopicIsWrittenByKeyAndReadAsAWhole() {
-        lines("log create keyed --partitions 2");
+        lines("topic create keyed --partitions 2");
         String consume = "consume --topic keyed -f %p:%o:%k=%s\\n";
 
         assertThat(lines("a:1\nd:2\na:3\na:-\n", "produce --topic keyed -K : --null -"))
@@ -161,7 +161,7 @@ final class PartitionCommandsTest {
 
     @Test
     void jsonKeepsKeysHeadersNullsAndBinaryData() {
-        lines("log create dead");
+        lines("topic create dead");
         String records =
                 """
                 {"key":"k","headers":[{"name":"a","text":null},{"name":"a","text":""}],"text":null}
@@ -191,7 +191,7 @@ final class PartitionCommandsTest {
 
     @Test
     void aGroupIsDescribedResetAndDeletedWhenItsMembersHaveLeft() throws IOException {
-        lines("log create read --partitions 2");
+        lines("topic create read --partitions 2");
         lines("w\nx\ny\nz\n", "produce --topic read");
         Properties settings =
                 Utils.loadProps(cli.directory().path().resolve("client.properties").toString());
@@ -360,7 +360,7 @@ final class PartitionCommandsTest {
         String where = " --%s %s ".formatted(kind, name);
         String consume = "consume -f %o\\n" + where;
         lines(
-                "log create --config cleanup.policy=compact --config max.compaction.lag.ms=1 "
+                "topic create --config cleanup.policy=compact --config max.compaction.lag.ms=1 "
                         + name);
         assertThat(run("a:0\nno key\nb:1\n", "produce -K :" + where).printed())
                 .contains("line 2", "needs a key");

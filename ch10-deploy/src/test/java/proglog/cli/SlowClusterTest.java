@@ -29,8 +29,6 @@ import proglog.logs.v1.ListLogsRequest;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.LogsGrpc;
-import proglog.logs.v1.TrimLogRequest;
-import proglog.v1.GetOffsetsResponse;
 
 /// What commands say and do while a cluster is slow or stopped.
 final class SlowClusterTest {
@@ -55,21 +53,13 @@ final class SlowClusterTest {
     }
 
     @Test
-    void aTrimWarnsOfOtherPartitionsAfterATimeout() {
+    void aCommandWarnsOfOtherPartitionsAfterATimeout() {
         node.timesOutOnce.set(true);
 
-        TestCli.Result trim = cli.run("log", "trim", "orders", "--all");
+        TestCli.Result result = cli.run("log", "describe", "orders");
 
-        assertThat(trim.printed()).contains("'orders' is only one of 2 partitions");
-        assertThat(trim.exitCode()).isZero();
-    }
-
-    @Test
-    void aDeletionWaitsForAConfirmedList() {
-        node.isStaleOnce.set(true);
-
-        assertThat(cli.run("log", "delete", "orders").printed())
-                .contains("'orders:1' has no leader that could count its records");
+        assertThat(result.printed()).contains("'orders' is only one of 2 partitions");
+        assertThat(result.exitCode()).isZero();
     }
 
     @Test
@@ -90,7 +80,7 @@ final class SlowClusterTest {
 
     @Test
     void aCreationShowsItsProgress() {
-        assertThat(noticeWith(cli, "log create orders --partitions 2", "have a leader"))
+        assertThat(noticeWith(cli, "topic create orders --partitions 2", "have a leader"))
                 .containsPattern(
                         "waiting for the creation of 'orders' \\(\\d+ s\\): 1 of 2 partitions");
     }
@@ -156,11 +146,6 @@ final class SlowClusterTest {
         @Override
         public void describeLog(DescribeLogRequest request, StreamObserver<LogInfo> responses) {
             respond(responses, FIRST);
-        }
-
-        @Override
-        public void trimLog(TrimLogRequest request, StreamObserver<GetOffsetsResponse> responses) {
-            respond(responses, GetOffsetsResponse.getDefaultInstance());
         }
 
         private static <A> void respond(StreamObserver<A> responses, A response) {

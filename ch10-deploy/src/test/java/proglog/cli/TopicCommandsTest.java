@@ -61,11 +61,7 @@ final class TopicCommandsTest {
         "topic trim u --offset end, false",
         "topic delete t --yes, true",
         "topic delete t, false",
-        "topic list, false",
-        "log create new, true",
-        "log configure u --retain-age 1d, true",
-        "log trim t --all, true",
-        "log delete t --yes, true"
+        "topic list, false"
     })
     void saysWhichClusterItHasChanged(String command, boolean changes) {
         assertThat(node.run(command).changed())

@@ -112,19 +112,6 @@ final class TopicOptionsTest {
     }
 
     @Test
-    void aTrimOfOnePartitionSaysWhatItLeavesOut() {
-        assertThat(node.rows(2, "log trim other").getFirst()).contains("say which records");
-        assertThat(node.rows(0, "log trim other --all"))
-                .containsExactly("other has the offsets [0, 0)");
-        node.isStale.set(true);
-
-        assertThat(node.rows(0, "log trim other --all").getFirst()).contains("no majority");
-        assertThat(node.rows(0, "log trim orders --all"))
-                .hasSize(2)
-                .endsWith("orders has the offsets [2, 2)");
-    }
-
-    @Test
     void namesThePartitionsThatAListOfLogsLeavesOut() {
         node.add("orders:2");
         try (Proglog cluster = node.connect()) {

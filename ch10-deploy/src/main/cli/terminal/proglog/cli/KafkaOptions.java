@@ -59,7 +59,6 @@ final class KafkaOptions {
                                     "--addr with a node's rpc-port, such as 127.0.0.1:8400";
                             case "--command-config", "--consumer.config", "--producer.config" ->
                                     "--certs for the certificates";
-                            case "--if-not-exists" -> "--if-absent";
                             case "--json", "-J" -> "--output json";
                             case "--max-messages", "--num", "-n" -> "--count";
                             case "--partition" -> "--log with a partition, such as orders:2";

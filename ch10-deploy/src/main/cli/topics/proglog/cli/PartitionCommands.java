@@ -1,15 +1,11 @@
 package proglog.cli;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import proglog.LogUnavailableException;
 import proglog.ShellCommand;
 import proglog.StandardOutput;
 import proglog.loadbalance.Logs;
@@ -18,8 +14,7 @@ import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.named.Topics;
 
-/// The commands of `proglog log` that manage single partitions. Those that `proglog topic` has
-/// replaced are hidden, and stay for scripts.
+/// The commands of `proglog log` that manage single partitions.
 final class PartitionCommands {
 
     private static final String EXAMPLES = "%nExamples:%n";
@@ -37,12 +32,8 @@ final class PartitionCommands {
                 .footer(
                         "%ndump and verify only read files. They work on corrupt logs and"
                                 + " on logs in use.");
-        return log.addSubcommand(new Create(context))
-                .addSubcommand(new ListAll(context))
+        return log.addSubcommand(new ListAll(context))
                 .addSubcommand(new Describe(context))
-                .addSubcommand(new Configure(context))
-                .addSubcommand(new Delete(context))
-                .addSubcommand(new TrimCommand(context))
                 .addSubcommand(new MoveCommand(context))
                 .addSubcommand(new Recover(context));
     }
@@ -60,10 +51,8 @@ final class PartitionCommands {
 
         abstract void run(Logs logs, String log) throws IOException;
 
-        /// How to reach the other partitions of `topic`, if the command leaves them out.
-        Optional<String> forOtherPartitions(String topic) {
-            return Optional.empty();
-        }
+        /// How to reach the other partitions of `topic`.
+        abstract String forOtherPartitions(String topic);
 
         /// Prints what has followed from [#run(Logs, String)].
         void report(Proglog cluster, String log) throws IOException {}
@@ -71,62 +60,12 @@ final class PartitionCommands {
         @Override
         final int run(ClusterConnection cluster) throws IOException {
             cluster.watch(name);
-            forOtherPartitions(Topics.ofLog(name))
-                    .flatMap(advice ->
-                            Partitions.of(cluster.cluster().logs(), name)
-                                    .map(all -> all.notice(advice)))
-                    .ifPresent(this::note);
+            Partitions.of(cluster.cluster().logs(), name)
+                    .ifPresent(all -> note(all.notice(forOtherPartitions(Topics.ofLog(name)))));
             run(cluster.cluster().logs(), name);
             report(cluster.cluster(), name);
             StandardOutput.requireWritten(out());
             return ExitCode.OK;
-        }
-    }
-
-    @Command(
-            name = "create",
-            hidden = true,
-            description = "./proglog topic create replaces this command.")
-    private static final class Create extends OfOneLog {
-
-        @Mixin private TopicOptions options = new TopicOptions();
-
-        @Option(
-                names = "--if-absent",
-                description = "If the log exists, leave it unchanged and succeed.")
-        private boolean mayExist;
-
-        @Option(
-                names = "--partitions",
-                paramLabel = "<n>",
-                description =
-                        "The number of partitions of the topic. They are the logs <name>,"
-                                + " <name>:1, and so on. Default: 1.")
-        private int partitions = 1;
-
-        Create(CommandContext context) {
-            super(context);
-        }
-
-        @Override
-        void run(Logs logs, String log) {
-            var exists =
-                    options.create(logs, log, partitions, ShellCommand.of("./proglog log list"));
-            if (exists.isPresent() && !mayExist) {
-                throw exists.get();
-            }
-            if (exists.isEmpty()) {
-                changed();
-            }
-            try {
-                if (partitions == 1) {
-                    LogTables.print(logs.describe(log), out());
-                } else {
-                    LogTables.list(Partitions.in(logs.list(), Topics.ofLog(log))).print(out());
-                }
-            } catch (LogUnavailableException lost) {
-                note("'%s' exists, but cannot be described: %s".formatted(log, lost.getMessage()));
-            }
         }
     }
 
@@ -172,9 +111,8 @@ final class PartitionCommands {
         }
 
         @Override
-        Optional<String> forOtherPartitions(String topic) {
-            return Optional.of(
-                    "use " + ShellCommand.of("./proglog topic describe").argument(topic));
+        String forOtherPartitions(String topic) {
+            return "use " + ShellCommand.of("./proglog topic describe").argument(topic);
         }
 
         @Override
@@ -183,86 +121,6 @@ final class PartitionCommands {
             LogTables.print(described, out());
             if (described.getIsStale()) {
                 note(LogTables.STALE);
-            }
-        }
-    }
-
-    @Command(
-            name = "configure",
-            hidden = true,
-            description = "./proglog topic configure replaces this command.")
-    private static final class Configure extends OfOneLog {
-
-        @Mixin private TopicOptions.Change options = new TopicOptions.Change();
-
-        Configure(CommandContext context) {
-            super(context);
-        }
-
-        @Override
-        void run(Logs logs, String log) {
-            options.check();
-            LogInfo result =
-                    options.apply(
-                            logs, log, ShellCommand.of("./proglog log describe").argument(log));
-            options.lines(result).forEach(out()::println);
-            changed();
-        }
-    }
-
-    @Command(
-            name = "delete",
-            hidden = true,
-            description = "./proglog topic delete replaces this command.")
-    private static final class Delete extends OfOneLog {
-
-        @Option(names = "--yes", description = "Delete the log even if it has records.")
-        private boolean isConfirmed;
-
-        @Option(names = "--discard-group-offsets", description = "As for topic delete.")
-        private boolean discardsOffsets;
-
-        Delete(CommandContext context) {
-            super(context);
-        }
-
-        @Override
-        void run(Logs logs, String log) throws IOException {
-            if (discardsOffsets) {
-                TopicCommands.requireGroups(List.of(log));
-                delete(log, logs::discardGroupOffsets);
-                return;
-            }
-            List<LogInfo> partitions = Partitions.in(confirmedLogs(logs), log);
-            if (!isConfirmed
-                    && !log.equals(
-                            TopicCommands.GROUPS)) { // which is rejected with or without --yes
-                if (partitions.isEmpty()) {
-                    requireEmpty(logs.describe(log)); // says why the list lacks it
-                }
-                for (LogInfo partition : partitions) {
-                    requireEmpty(partition);
-                }
-            }
-            delete(log, () -> logs.delete(log));
-            partitions.forEach(partition -> LogTables.survivors(partition).ifPresent(this::note));
-        }
-
-        private void delete(String log, Runnable request) {
-            perform(
-                    "the deletion of '%s'".formatted(log),
-                    ShellCommand.of("./proglog log list"),
-                    request);
-            changed();
-            out().println("deleted " + log);
-        }
-
-        private static void requireEmpty(LogInfo log) throws IOException {
-            Optional<String> loss = LogTables.loss(log);
-            if (loss.isPresent()) {
-                throw new IOException(
-                        "'%s' %s; to delete it permanently, add --yes"
-                                .formatted(log.getName(), loss.get()));
             }
         }
     }
@@ -287,8 +145,8 @@ final class PartitionCommands {
         }
 
         @Override
-        Optional<String> forOtherPartitions(String topic) {
-            return Optional.of("run the command once for each partition");
+        String forOtherPartitions(String topic) {
+            return "run the command once for each partition";
         }
 
         @Override

@@ -20,7 +20,7 @@ import proglog.logs.v1.LogInfo;
 import proglog.v1.Server;
 
 /// `proglog topic`: the commands that act on all partitions of a topic. They take the options of
-/// `rpk topic` and `kafka-topics`, and make the same calls as `proglog log`.
+/// `rpk topic` and `kafka-topics`.
 @Command(
         name = "topic",
         aliases = "topics",
@@ -57,7 +57,7 @@ final class TopicCommands {
     }
 
     /// Fails unless `names` has only the partition with the offsets of the consumer groups.
-    static void requireGroups(List<String> names) {
+    private static void requireGroups(List<String> names) {
         if (!names.equals(List.of(GROUPS))) {
             throw new IllegalArgumentException("--discard-group-offsets is only for " + GROUPS);
         }
@@ -175,7 +175,7 @@ final class TopicCommands {
 
         private Runnable create(Logs logs, String topic) {
             int count = partitions == DEFAULT ? 1 : partitions;
-            if (options.create(logs, topic, count, described(topic)).isEmpty()) {
+            if (options.create(logs, topic, count, described(topic))) {
                 return () -> {
                     changed();
                     out().println("created %s with %s".formatted(topic, partitions(count)));
@@ -292,9 +292,7 @@ final class TopicCommands {
                                 .formatted(topic, partitions(present)));
             }
             // The cluster rejects this unless the topic still has the partitions that were seen.
-            if (new TopicOptions()
-                    .create(logs, topic + ":" + present, more, described(topic))
-                    .isPresent()) {
+            if (!new TopicOptions().create(logs, topic + ":" + present, more, described(topic))) {
                 throw new IllegalStateException(
                         "another client has just added partitions to '%1$s'; see %2$s"
                                 .formatted(topic, described(topic)));

@@ -50,24 +50,23 @@ class TopicOptions {
             description = "Settings as kafka-configs takes them: a=1,b=[x,y].")
     private List<String> lists = new ArrayList<>();
 
-    /// Creates the log `name` and the partitions after it. Returns the cluster's rejection if that
-    /// log exists already.
+    /// Creates the log `name` and the partitions after it. Returns false if that log exists
+    /// already.
     ///
     /// @param check the command that shows the result
-    Optional<IllegalArgumentException> create(
-            Logs logs, String name, int partitions, ShellCommand check) {
+    boolean create(Logs logs, String name, int partitions, ShellCommand check) {
         try {
             var _ =
                     ClientCommand.change(
                             "the creation of '%s'".formatted(name),
                             check,
                             () -> logs.create(name, retention(), partitions, settings()));
-            return Optional.empty();
+            return true;
         } catch (IllegalArgumentException rejected) {
             if (Status.fromThrowable(rejected).getCode() != Status.Code.ALREADY_EXISTS) {
                 throw rejected;
             }
-            return Optional.of(rejected);
+            return false;
         }
     }
 

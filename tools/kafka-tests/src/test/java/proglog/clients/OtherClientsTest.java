@@ -146,7 +146,7 @@ final class OtherClientsTest {
 
     @Test
     void kafkasAdminTools() throws Exception {
-        run(PROGLOG, "log", "create", "admin");
+        run(PROGLOG, "topic", "create", "admin");
         tool("pen\n", "ConsoleProducer", "--topic admin").result();
 
         assertThat(tool("AclCommand", "--list"))
@@ -170,7 +170,7 @@ final class OtherClientsTest {
 
     @Test
     void kafkasVerifiersThroughTheDeathOfALeader() throws Exception {
-        run(PROGLOG, "log", "create", "verified");
+        run(PROGLOG, "topic", "create", "verified");
         String leader = cluster.leader("verified");
         // Unlike every other producer, this one tries nothing again unless it is told to.
         Path retrying =
@@ -208,7 +208,7 @@ final class OtherClientsTest {
                 printedByUp.lines().filter(one -> one.contains("kcat")).findAny().orElseThrow();
         assertThat(run("sh", "-c", line)).contains("3 brokers");
 
-        run(PROGLOG, "log", "create", "kcat", "--partitions", "2");
+        run(PROGLOG, "topic", "create", "kcat", "--partitions", "2");
         String text = " pen".repeat(100); // what does not shrink is sent as it is
         List<String> codecs = List.of("none", "gzip", "snappy", "lz4", "zstd");
         for (String codec : codecs) {
@@ -224,7 +224,7 @@ final class OtherClientsTest {
     @Test
     void kcatRestartsAsAStaticMember() throws Exception {
         cluster.require("kcat", "command -v kcat");
-        run(PROGLOG, "log", "create", "static");
+        run(PROGLOG, "topic", "create", "static");
         String member =
                 "-G static -X group.instance.id=pod-0 -X auto.offset.reset=earliest -X"
                         + " session.timeout.ms=600000 -X max.poll.interval.ms=600000 -c 1 static";
@@ -238,7 +238,7 @@ final class OtherClientsTest {
     @Test
     void kcatCommitsATransactionAndSkipsAbortedRecordsWithoutAWarning() throws Exception {
         cluster.require("kcat", "command -v kcat");
-        run(PROGLOG, "log", "create", "aborts");
+        run(PROGLOG, "topic", "create", "aborts");
         abort("aborts");
         kcat("pen\nink\n", "-P -t aborts -X transactional.id=kcat");
         abort("aborts");
@@ -285,7 +285,7 @@ final class OtherClientsTest {
     @Test
     void kafkajsCommitsAndAbortsTransactionsWithOneRetryAfterEachAbort() throws Exception {
         installKafkajs();
-        run(PROGLOG, "log", "create", "node-transactions");
+        run(PROGLOG, "topic", "create", "node-transactions");
         Program node = start("", List.of("node", PROGRAMS + "transactions.cjs", kcatFile));
 
         assertThat(node.result()).isEqualTo("pen\nink\ncommitted 4\n");
@@ -367,7 +367,7 @@ final class OtherClientsTest {
                     cluster.file("acl/policy.csv"),
                     "p, team, logs/team, produce\np, team, logs/team, consume\n",
                     StandardOpenOption.APPEND);
-            run(PROGLOG, "log", "create", "team");
+            run(PROGLOG, "topic", "create", "team");
             Program other = start("ink", List.of(PROGLOG, "user", "add", "other"));
             advice = start(PASSWORD + "\n", List.of(PROGLOG, "user", "add", "team")).result();
             other.result();
