@@ -17,6 +17,7 @@ jobs:
           - slow-tests
           - console
           - clients
+          - last-release
           - benchmarks
           - containers
           - kubernetes

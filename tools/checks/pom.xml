@@ -140,6 +140,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- the same: the last release's model answers get its class path -->
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>course-answers</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- what the packages in `broken` use where they may not -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -227,6 +241,16 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -241,7 +265,6 @@
               <usedDependencies>
                 <dependency>dev.proglog:ch03-storage</dependency>
                 <dependency>dev.proglog:ch04-grpc</dependency>
-                <dependency>dev.proglog:ch05-security</dependency>
                 <dependency>dev.proglog:ch06-observability</dependency>
                 <dependency>dev.proglog:ch07-discovery</dependency>
                 <dependency>dev.proglog:ch10-deploy</dependency>
@@ -251,6 +274,7 @@
                 <dependency>dev.proglog:example-kv</dependency>
                 <dependency>dev.proglog:benchmarks</dependency>
                 <dependency>dev.proglog:course</dependency>
+                <dependency>dev.proglog:course-answers</dependency>
               </usedDependencies>
             </configuration>
           </execution>
