@@ -24,7 +24,6 @@
     <helm-java.version>0.0.21</helm-java.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
-    <jnats.version>2.27.0</jnats.version>
   </properties>
 
   <dependencyManagement>
@@ -53,19 +52,6 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
-      </dependency>
-
-      <!-- Other systems' clients, for a benchmark: nothing is compressed, no client signs in. -->
-      <dependency>
-        <groupId>io.nats</groupId>
-        <artifactId>jnats</artifactId>
-        <version>${jnats.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>org.bouncycastle</groupId>
-            <artifactId>bcprov-lts8on</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -11,7 +11,6 @@
   <logger name="proglog.consensus" level="ERROR"/>
   <logger name="proglog.loadbalance" level="ERROR"/>
   <logger name="org.apache.kafka" level="OFF"/>
-  <logger name="io.nats" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>

@@ -24,22 +24,21 @@ import proglog.bench.compare.events.Profiler;
 import proglog.bench.compare.others.OtherSystems;
 import proglog.grpc.StatusLine;
 
-/// Measures three nodes of ours against three of Kafka, etcd and NATS, and prints a report as JSON.
+/// Measures three nodes of ours against three of Kafka, and prints a report as JSON.
 @Command(
         name = "proglog bench compare",
         sortOptions = false,
         description = {
-            "Compares three Proglog nodes ('ours') with three nodes each of Kafka, etcd and NATS"
-                + " JetStream. The systems take turns with the same workloads, in one run, on this"
-                + " machine and one disk.",
+            "Compares three Proglog nodes ('ours') with three nodes of Kafka. The systems take"
+                + " turns with the same workloads, in one run, on this machine and one disk.",
             "",
             "Each system runs as three processes on loopback with three replicas, and an append"
                 + " counts when a majority has it. One client of the system's own library uses one"
-                + " log (partition, stream). All systems use mutual TLS. With --plain only Proglog"
+                + " log or partition. All systems use mutual TLS. With --plain only Proglog"
                 + " does, which favours the other systems.",
             "",
-            "Kafka and NATS run twice: with their defaults, and configured to fsync before they"
-                + " acknowledge, as Proglog and etcd always do. The report says what each system"
+            "Kafka runs twice: with its defaults, and configured to fsync before it"
+                + " acknowledges, as Proglog always does. The report says what each system"
                 + " syncs and, if strace is on PATH, how often.",
             "",
             "ours-kafka is three more Proglog nodes, which Kafka's client uses in the same way as"
@@ -52,16 +51,15 @@ import proglog.grpc.StatusLine;
                 + " before. The report says if --warm-up ended that early, and if other programs"
                 + " used more than a tenth of the machine's CPU time.",
             "",
-            "etcd and nats-server (2.10 or later) are taken from PATH, or else extracted from"
-                + " Debian's packages into target/compare, where Maven puts Kafka. A system that is"
-                + " not available is skipped, and the report says why.",
+            "Maven downloads Kafka into target/compare. A system that is not available is"
+                + " skipped, and the report says why.",
             ""
         },
         footer = {
             "",
             "Examples:",
             "  proglog bench compare --quick",
-            "  proglog bench compare --only latency --systems kafka-sync,etcd",
+            "  proglog bench compare --only latency --systems kafka-sync",
             "  proglog bench compare --quick --only lz4-12 --systems ours-kafka,kafka --markdown",
             "  proglog bench compare --quick --only transactions --systems"
                     + " ours-kafka,kafka-sync,kafka",
@@ -136,7 +134,7 @@ public final class CompareBench implements Callable<Integer> {
             names = "--hold",
             paramLabel = "SECONDS",
             description =
-                    "After each workload, keep each system on JVMs under it for this long, and"
+                    "After each workload, keep each system under it for this long, and"
                         + " print the process ids of its nodes (default: 3 with --profiler, else"
                         + " 0).")
     private Optional<Integer> hold = Optional.empty();

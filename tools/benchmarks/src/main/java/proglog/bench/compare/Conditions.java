@@ -62,7 +62,6 @@ record Conditions(double otherWorkBefore, double otherWorkDuring, List<WarmUp.Ou
         return switch (system) {
             case "ours", "ours-kafka" -> "Proglog";
             case "kafka", "kafka-sync" -> "Kafka";
-            case "nats", "nats-sync" -> "NATS";
             default -> system;
         };
     }

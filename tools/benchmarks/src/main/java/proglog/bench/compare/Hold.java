@@ -17,11 +17,11 @@ import proglog.bench.compare.others.ComparedSystem;
 /// @param err is told the process ids of the nodes
 record Hold(Duration time, Optional<Profiler> profiler, PrintWriter err) {
 
-    /// Does nothing unless `system` runs on JVMs and takes the load of this `name`.
+    /// Does nothing unless `system` takes the load of this `name`.
     void run(ComparedSystem system, String name, ComparedLoad load, Scale scale)
             throws IOException, InterruptedException {
         List<EventLoad> events = EventLoads.among(List.of(name));
-        if (!system.hasJit() || (EventLoads.all().containsKey(name) && system.events().isEmpty())) {
+        if (EventLoads.all().containsKey(name) && system.events().isEmpty()) {
             return;
         }
         String systemName = system.info().name();

@@ -123,9 +123,7 @@ final class WarmUp {
     private boolean needsMore(Cluster cluster) {
         boolean isYoung = cluster.worked.compareTo(MINUTE) < 0;
         return cluster.worked.compareTo(limit) < 0
-                && cluster.members.stream()
-                        .anyMatch(
-                                each -> !isSteady(each.rates) || (isYoung && each.system.hasJit()));
+                && cluster.members.stream().anyMatch(each -> isYoung || !isSteady(each.rates));
     }
 
     // Returns false if the system has failed, or takes none of the loads.

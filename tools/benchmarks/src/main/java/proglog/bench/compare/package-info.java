@@ -1,4 +1,4 @@
-/// Three nodes, against Kafka, etcd and NATS. Start with [CompareBench].
+/// Three nodes, against Kafka. Start with [CompareBench].
 @NullMarked
 package proglog.bench.compare;
 

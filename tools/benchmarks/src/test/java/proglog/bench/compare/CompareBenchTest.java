@@ -43,7 +43,7 @@ class CompareBenchTest {
         assertThat(command.execute("--help")).isZero();
 
         assertThat(out.toString())
-                .contains("--only=NAME", "large-batches", "--systems=NAME", "nats-sync")
+                .contains("--only=NAME", "large-batches", "--systems=NAME", "kafka-sync")
                 .contains("proglog bench compare --quick\n", "Exit code: 0; 1 when", "; 2 when");
     }
 
@@ -62,7 +62,7 @@ class CompareBenchTest {
     }
 
     @Test
-    @Tag("slow") // it downloads the other systems and starts eighteen processes
+    @Tag("slow") // it downloads Kafka and starts nine servers
     @Tag("cluster")
     @Tag("minutes")
     @Timeout(value = 3, unit = TimeUnit.HOURS) // it fails when it stalls

@@ -28,7 +28,7 @@ class CompareTableTest {
                     List.of(
                             new CompareReport.Entrant("ours", "1", "TLS", true, "it, by all", 6),
                             new CompareReport.Entrant("kafka", "4", "", false, "nothing", -1)),
-                    Map.of("etcd", "no etcd on PATH"),
+                    Map.of("other", "no jars"),
                     List.of(
                             new Comparison(
                                     "latency-p50",
@@ -45,7 +45,7 @@ class CompareTableTest {
         assertThat(CompareTable.markdown(REPORT))
                 .contains("| `ours` | 1 | TLS | it, by all | 6 | 70 s, steady |\n")
                 .contains("| `kafka` | 4 |  | nothing | not looked at | 125 s, not steady |\n")
-                .contains("| `etcd` | – | left out: no etcd on PATH | – | – | – |\n");
+                .contains("| `other` | – | left out: no jars | – | – | – |\n");
     }
 
     @Test

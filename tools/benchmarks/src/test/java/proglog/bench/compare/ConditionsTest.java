@@ -45,10 +45,10 @@ class ConditionsTest {
                         new WarmUp.Outcome("ours", 60, true, List.of()),
                         new WarmUp.Outcome("kafka-sync", 60, false, List.of()),
                         new WarmUp.Outcome("kafka", 60, false, List.of()),
-                        new WarmUp.Outcome("etcd", 60, false, List.of()));
+                        new WarmUp.Outcome("ours-kafka", 60, false, List.of()));
 
         assertThat(new Conditions(0, 0, warmUps).unsteadyNotice().orElseThrow())
-                .startsWith("Kafka and etcd were still warming up, so their throughput");
+                .startsWith("Kafka and Proglog were still warming up, so their throughput");
         assertThat(new Conditions(0, 0, warmUps.subList(0, 1)).unsteadyNotice()).isEmpty();
     }
 

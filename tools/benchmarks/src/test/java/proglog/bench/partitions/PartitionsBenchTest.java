@@ -32,7 +32,7 @@ final class PartitionsBenchTest {
                     --warm-up -1    | --warm-up is -1, must be 0 or more
                     --from results-compare.json | is not a report of this benchmark
                     --results pom.xml | no place for the table
-                    --only etcd     | --only is etcd, must be proglog or kafka
+                    --only other    | --only is other, must be proglog or kafka
                     """)
     void rejectsInvalidOptions(String options, String reason) {
         StringWriter errors = new StringWriter();

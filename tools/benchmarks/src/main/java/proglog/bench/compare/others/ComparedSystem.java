@@ -12,11 +12,6 @@ import proglog.bench.compare.events.EventClients;
 /// threads may append at once; the rest is for one thread.
 public interface ComparedSystem extends AutoCloseable {
 
-    /// Whether it runs on a JVM, and so needs a long warm-up.
-    default boolean hasJit() {
-        return true;
-    }
-
     /// Its name, settings and durability.
     SystemInfo info();
 

@@ -1,17 +1,10 @@
 package proglog.bench.compare.others;
 
-import io.grpc.ChannelCredentials;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.TlsChannelCredentials;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import proglog.security.TlsFiles;
 
 /// How the nodes of a system and its client call each other: with mutual TLS, or in plain text.
@@ -37,28 +30,6 @@ public record Encryption(Optional<TlsFiles> files) {
 
     boolean isOn() {
         return files.isPresent();
-    }
-
-    ChannelCredentials channel() throws IOException {
-        if (files.isEmpty()) {
-            return InsecureChannelCredentials.create();
-        }
-        return TlsChannelCredentials.newBuilder()
-                .keyManager(files.get().certificate().toFile(), files.get().key().toFile())
-                .trustManager(files.get().authority().toFile())
-                .build();
-    }
-
-    Optional<SSLContext> clientContext() throws IOException {
-        if (files.isEmpty()) {
-            return Optional.empty();
-        }
-        SslContextBuilder client =
-                SslContextBuilder.forClient()
-                        .sslProvider(SslProvider.JDK)
-                        .keyManager(files.get().certificate().toFile(), files.get().key().toFile())
-                        .trustManager(files.get().authority().toFile());
-        return Optional.of(((JdkSslContext) client.build()).context());
     }
 
     /// Kafka's settings, for brokers and clients alike. Writes the file that they name to

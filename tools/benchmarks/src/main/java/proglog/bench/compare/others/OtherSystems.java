@@ -16,9 +16,6 @@ public final class OtherSystems implements AutoCloseable {
 
     private static final String KAFKA_SYNC = "kafka-sync";
     private static final String KAFKA = "kafka";
-    private static final String ETCD = "etcd";
-    private static final String NATS_SYNC = "nats-sync";
-    private static final String NATS = "nats";
 
     /// The name of another checkout's nodes when Kafka's client calls them.
     public static final String CHECKOUT_KAFKA = "checkout-kafka";
@@ -27,8 +24,7 @@ public final class OtherSystems implements AutoCloseable {
     public static final String OURS_KAFKA = "ours-kafka";
 
     /// The names of all systems.
-    public static final List<String> NAMES =
-            List.of(KAFKA_SYNC, KAFKA, OURS_KAFKA, ETCD, NATS_SYNC, NATS);
+    public static final List<String> NAMES = List.of(KAFKA_SYNC, KAFKA, OURS_KAFKA);
 
     private final ServerPrograms programs;
     private final Path directory;
@@ -86,19 +82,6 @@ public final class OtherSystems implements AutoCloseable {
                     }
                 });
         startOurs(names, OURS_KAFKA, ServeCommand.here(), "these sources");
-        attempt(
-                names,
-                List.of(ETCD),
-                (_, home) -> contenders.add(EtcdLog.start(programs.etcd(), home, encryption)));
-        attempt(
-                names,
-                List.of(NATS_SYNC),
-                (_, home) -> contenders.add(NatsStream.synced(programs.nats(), home, encryption)));
-        attempt(
-                names,
-                List.of(NATS),
-                (_, home) ->
-                        contenders.add(NatsStream.standard(programs.nats(), home, encryption)));
     }
 
     private void startOurs(Set<String> asked, String name, ServeCommand serve, String version)

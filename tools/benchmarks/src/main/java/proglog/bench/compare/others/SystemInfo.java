@@ -8,9 +8,4 @@ package proglog.bench.compare.others;
 /// @param isSynced whether an append is on disks when it is acknowledged
 /// @param synced what is on how many disks then
 public record SystemInfo(
-        String name, String version, String settings, boolean isSynced, String synced) {
-
-    SystemInfo withVersion(String found) {
-        return new SystemInfo(name, found, settings, isSynced, synced);
-    }
-}
+        String name, String version, String settings, boolean isSynced, String synced) {}

@@ -1,4 +1,4 @@
-/// Clusters of Kafka, etcd and NATS on this machine, each with its own client.
+/// Clusters of Kafka and of Proglog on this machine, which Kafka's client calls.
 ///
 /// Start with [ComparedSystem], the interface for all loads, then [OtherSystems].
 @NullMarked

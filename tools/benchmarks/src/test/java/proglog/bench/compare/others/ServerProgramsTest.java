@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -19,55 +20,30 @@ class ServerProgramsTest {
     @TempDir Path directory;
 
     @Test
-    void takesAProgramFromPath() throws Exception {
-        Path etcd = program("bin/etcd", "echo etcd Version: 3.5.16");
+    void downloadsKafkaOnce() throws Exception {
+        maven("mkdir \"${5#*=}\"; touch \"${5#*=}/kafka.jar\"; echo ran >> \"$0.runs\"");
 
-        assertThat(programs("bin").etcd()).isEqualTo(etcd);
-        assertThat(ServerPrograms.version(etcd)).isEqualTo("3.5.16");
+        List<Path> jars = programs().kafka();
+
+        assertThat(jars).map(Path::getFileName).containsExactly(Path.of("kafka.jar"));
+        assertThat(programs().kafka()).isEqualTo(jars);
+        assertThat(directory.resolve("mvnw.runs")).hasContent("ran");
     }
 
     @Test
-    void passesOverAProgramThatIsTooOld() throws Exception {
-        program("old/nats-server", "echo nats-server: v2.9.10");
-        Path recent = program("new/nats-server", "echo nats-server: v2.10.0");
+    void namesMavensOutputIfTheDownloadFails() throws Exception {
+        maven("echo no network; exit 1");
 
-        assertThat(programs("old:new").nats()).isEqualTo(recent);
-    }
-
-    @Test
-    void unpacksAProgramThatIsNotOnPath() throws Exception {
-        program(
-                "sources/tools/benchmarks/get-debian-package",
-                "mkdir -p $2/usr/sbin; cp $0 $2/usr/sbin/$1; echo fetched >> \"$2\"/../times");
-        ServerPrograms programs = programs("bin");
-
-        Path program = programs.nats();
-
-        assertThat(program)
-                .isEqualTo(
-                        directory.resolve(
-                                "sources/target/compare/nats-server/usr/sbin/nats-server"));
-        assertThat(programs.nats()).isEqualTo(program);
-        assertThat(directory.resolve("sources/target/compare/times")).hasContent("fetched");
-    }
-
-    @Test
-    void explainsHowToGetAMissingProgram() throws Exception {
-        program("sources/tools/benchmarks/get-debian-package", "echo no apt here; exit 1");
-
-        assertThatThrownBy(() -> programs("bin").etcd())
+        assertThatThrownBy(() -> programs().kafka())
                 .isInstanceOf(ProgramMissingException.class)
-                .hasMessageStartingWith("no etcd 3.4 or later on PATH")
-                .hasMessageContaining("Debian's package etcd-server: see ");
-        assertThat(directory.resolve("sources/target/compare/etcd.log"))
-                .content()
-                .contains("no apt here");
-        assertThat(directory.resolve("sources/target/compare/etcd")).doesNotExist();
+                .satisfies(failure ->
+                        assertThat(Path.of(failure.getMessage().split(": see ")[1]))
+                                .hasContent("no network"));
     }
 
     @Test
     void saysThatKafkaCannotBeFetchedWithoutTheSources() {
-        assertThatThrownBy(() -> programs("bin").kafka())
+        assertThatThrownBy(() -> programs().kafka())
                 .isInstanceOf(ProgramMissingException.class)
                 .hasMessageContaining("could not download its jars");
     }
@@ -84,15 +60,15 @@ class ServerProgramsTest {
         return found.group(1);
     }
 
-    private ServerPrograms programs(String folders) {
-        return new ServerPrograms(
-                directory.resolve("sources"), folders.replaceAll("(\\w+)", directory + "/$1"));
+    private ServerPrograms programs() {
+        return new ServerPrograms(directory);
     }
 
-    private Path program(String name, String script) throws IOException {
-        Path program = directory.resolve(name);
-        Files.createDirectories(program.getParent());
-        Files.writeString(program, "#!/bin/sh\n" + script + "\n");
-        return Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+    private void maven(String script) throws IOException {
+        Path project = Files.createDirectories(directory.resolve("tools/benchmarks/kafka"));
+        Files.createFile(project.resolve("pom.xml"));
+        Files.setPosixFilePermissions(
+                Files.writeString(directory.resolve("mvnw"), "#!/bin/sh\n" + script + "\n"),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 }
