@@ -47,12 +47,11 @@
       <groupId>dev.proglog</groupId>
       <artifactId>ch10-deploy</artifactId>
     </dependency>
-    <!-- what nodes run; tests use the first of them, too, but nodes must not lose it for that -->
     <dependency>
       <groupId>dev.proglog</groupId>
       <artifactId>ch03-storage</artifactId>
-      <scope>runtime</scope>
     </dependency>
+    <!-- what nodes run -->
     <dependency>
       <groupId>dev.proglog</groupId>
       <artifactId>ch08-consensus</artifactId>

@@ -3,7 +3,6 @@ package proglog.consensus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import proglog.discovery.Member;
 import proglog.discovery.MembershipConfig;
 import proglog.observability.Telemetry;
 import proglog.security.MutualTls;
+import proglog.storage.PortableFiles;
 
 /// Complete nodes in one process, which find each other by gossip. The first may bootstrap. For one
 /// thread only.
@@ -122,11 +122,7 @@ final class JoinedNodes implements AutoCloseable {
 
     /// Deletes all files of this stopped node.
     void loseDisk(String name) throws IOException {
-        try (Stream<Path> files = Files.walk(folder.resolve(name))) {
-            for (Path file : files.toList().reversed()) {
-                Files.delete(file);
-            }
-        }
+        PortableFiles.deleteTree(folder.resolve(name));
     }
 
     boolean isAnyLeading() {

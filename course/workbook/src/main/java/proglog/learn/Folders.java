@@ -8,7 +8,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,11 +24,7 @@ final class Folders {
     static Path emptied(Path folder) {
         try {
             if (Files.isDirectory(folder)) {
-                try (Stream<Path> files = Files.walk(folder)) {
-                    for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                        HeldFiles.delete(file);
-                    }
-                }
+                HeldFiles.deleteTree(folder);
             }
             return Files.createDirectories(folder);
         } catch (IOException e) {

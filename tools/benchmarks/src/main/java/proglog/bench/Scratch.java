@@ -1,13 +1,10 @@
 package proglog.bench;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import proglog.storage.PortableFiles;
 
 /// A temporary directory for the files of a run. For one thread only.
 public final class Scratch implements AutoCloseable {
@@ -43,31 +40,17 @@ public final class Scratch implements AutoCloseable {
         return directory.resolve("d" + count++);
     }
 
-    /// Deletes `path` with its contents, so that all rounds start alike.
-    public static void delete(Path path) throws IOException {
-        if (!Files.exists(path)) {
-            return;
-        }
-        List<Path> all;
-        try (Stream<Path> found = Files.walk(path)) {
-            all = found.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path each : all) {
-            Files.delete(each);
-        }
-    }
-
     private void deleteQuietly() {
         try {
-            delete(directory);
-        } catch (IOException | UncheckedIOException _) {
+            PortableFiles.deleteTree(directory);
+        } catch (IOException _) {
             // this JVM is exiting, and a write may still be in progress
         }
     }
 
     @Override
     public void close() throws IOException {
-        delete(directory);
+        PortableFiles.deleteTree(directory);
         Runtime.getRuntime().removeShutdownHook(atExit);
     }
 }

@@ -59,7 +59,7 @@ public final class HeldFiles {
     }
 
     /// Deletes `tree` with all that is in it, if it exists.
-    static void deleteTree(Path tree) throws IOException {
+    public static void deleteTree(Path tree) throws IOException {
         if (Files.exists(tree)) {
             try (Stream<Path> files = Files.walk(tree)) {
                 for (Path file : files.toList().reversed()) {

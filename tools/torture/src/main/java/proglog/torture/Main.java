@@ -18,6 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import proglog.grpc.StatusLine;
+import proglog.storage.PortableFiles;
 import proglog.torture.transactions.OtherClient;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -167,7 +168,7 @@ public final class Main implements Callable<Integer> {
 
     private void cleanUp(Path directory, TortureReport report) throws IOException {
         if (keep == null && report.passed()) {
-            NodeDisk.delete(directory);
+            PortableFiles.deleteTree(directory);
         } else {
             spec.commandLine()
                     .getErr()

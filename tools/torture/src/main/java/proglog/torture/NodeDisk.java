@@ -3,9 +3,7 @@ package proglog.torture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
+import proglog.storage.PortableFiles;
 
 /// The data directory of one node. For one thread only.
 sealed interface NodeDisk extends AutoCloseable permits NodeDisk.Folder, MountedDisk {
@@ -24,25 +22,11 @@ sealed interface NodeDisk extends AutoCloseable permits NodeDisk.Folder, Mounted
 
         @Override
         public void wipe() throws IOException {
-            delete(data);
+            PortableFiles.deleteTree(data);
             Files.createDirectories(data);
         }
 
         @Override
         public void close() {}
-    }
-
-    /// Deletes `path` and what is in it.
-    static void delete(Path path) throws IOException {
-        if (!Files.exists(path)) {
-            return;
-        }
-        List<Path> deepestFirst;
-        try (Stream<Path> all = Files.walk(path)) {
-            deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path one : deepestFirst) {
-            Files.delete(one);
-        }
     }
 }

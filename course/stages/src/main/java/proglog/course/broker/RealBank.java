@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import proglog.course.Log;
 import proglog.course.StallWatch;
+import proglog.storage.PortableFiles;
 
 /// The bank in three processes, with a customer and an auditor in this one. For one thread only.
 final class RealBank implements AutoCloseable {
@@ -191,10 +191,8 @@ final class RealBank implements AutoCloseable {
         List<Branch> running = List.copyOf(branches.values());
         branches.clear();
         running.forEach(Branch::kill);
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            PortableFiles.deleteTree(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

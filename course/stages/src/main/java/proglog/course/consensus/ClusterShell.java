@@ -11,7 +11,6 @@ import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -315,10 +314,6 @@ public final class ClusterShell {
 
     private void end() {
         nodes.values().forEach(NodeProcess::kill);
-        try {
-            Demo.delete(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Demo.delete(folder);
     }
 }

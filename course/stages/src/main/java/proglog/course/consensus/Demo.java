@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +23,7 @@ import proglog.course.Log;
 import proglog.course.ReadersClass;
 import proglog.course.Workspace;
 import proglog.raft.Scenes;
+import proglog.storage.PortableFiles;
 
 /// `./learn run 8`: a scene for each stage, played by the reader's classes.
 ///
@@ -193,9 +193,12 @@ public record Demo(
         }
     }
 
-    static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+    /// Deletes a temporary directory, as far as the system allows.
+    static void delete(Path folder) {
+        try {
+            PortableFiles.deleteTree(folder);
+        } catch (IOException _) {
+            // Windows keeps a file that an engine has mapped. The demo has still succeeded.
         }
     }
 }

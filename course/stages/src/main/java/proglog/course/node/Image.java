@@ -18,6 +18,7 @@ import java.util.spi.ToolProvider;
 import java.util.zip.ZipEntry;
 import proglog.course.Engines;
 import proglog.course.Workspace;
+import proglog.storage.PortableFiles;
 
 /// Builds the image of the reader's node from the reader's `Dockerfile`, with the command `docker`.
 public final class Image {
@@ -56,7 +57,7 @@ public final class Image {
         try {
             return build(main, tag, context);
         } finally {
-            Launcher.delete(context);
+            PortableFiles.deleteTree(context);
         }
     }
 

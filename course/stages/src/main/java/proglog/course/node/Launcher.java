@@ -4,16 +4,15 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import proglog.consensus.EngineKind;
 import proglog.course.Client;
 import proglog.course.ClientConfig;
 import proglog.course.Engines;
 import proglog.course.RunningNode;
+import proglog.storage.PortableFiles;
 
 /// `./learn run 10`: the reader's node in processes of its own, on 127.0.0.1.
 public final class Launcher {
@@ -78,7 +77,7 @@ public final class Launcher {
     private static int trace(Class<?> main, Function<ClientConfig, Client> clients) {
         try {
             Path folder = DATA.resolve("trace");
-            delete(Files.createDirectories(folder));
+            PortableFiles.deleteTree(folder);
             Trace trace = TraceRun.follow(main, clients, folder, System.out::println);
             trace.lines().forEach(System.out::println);
             System.out.println("nodes that apply the append in this trace: " + trace.appliers());
@@ -96,7 +95,7 @@ public final class Launcher {
                     Class.forName(main.getPackageName() + ".Pod", false, main.getClassLoader());
             if (words.getFirst().equals("image")) {
                 Path context = Path.of("target", "image");
-                delete(Files.createDirectories(context));
+                PortableFiles.deleteTree(context);
                 String tag = words.size() == 2 ? words.getLast() : "mylog:1";
                 System.out.println("building " + tag + " from " + context.toAbsolutePath());
                 System.out.println("built " + Image.build(pod, tag, context));
@@ -172,7 +171,7 @@ public final class Launcher {
         audits.forEach(audit -> out.println(audit.summary()));
         if (audits.stream().allMatch(Audit::isClean)) {
             out.println("every acknowledged record is on every node, once and in its place");
-            delete(folder);
+            PortableFiles.deleteTree(folder);
             return 0;
         }
         audits.stream().flatMap(audit -> audit.examples().stream()).forEach(out::println);
@@ -195,13 +194,5 @@ public final class Launcher {
                                 },
                                 "stop-nodes"));
         return processes;
-    }
-
-    static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

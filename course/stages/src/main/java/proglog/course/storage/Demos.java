@@ -7,19 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import proglog.course.Log;
 import proglog.course.Story;
 import proglog.course.Warnings;
 import proglog.course.disk.PowerCut;
 import proglog.course.disk.PowerCut.Names;
+import proglog.storage.PortableFiles;
 
 /// What `./learn run 3` shows of a log. Each method returns the text to print.
 public record Demos(LogOpener opener) {
@@ -104,16 +102,7 @@ public record Demos(LogOpener opener) {
             }
             return log.end() * Duration.ofSeconds(1).toNanos() / nanos;
         } finally {
-            delete(folder);
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> walk = Files.walk(folder)) {
-            List<Path> deepestFirst = walk.sorted(Comparator.reverseOrder()).toList();
-            for (Path path : deepestFirst) {
-                Files.delete(path);
-            }
+            PortableFiles.deleteTree(folder);
         }
     }
 

@@ -17,6 +17,7 @@ import proglog.bench.Samples;
 import proglog.bench.Scale;
 import proglog.bench.Scratch;
 import proglog.bench.Workload;
+import proglog.storage.PortableFiles;
 import proglog.storage.SegmentedLog;
 import proglog.storage.SyncPolicy;
 
@@ -101,7 +102,7 @@ final class AppendThroughput implements Measurement {
                     log.segments().stream().mapToDouble(s -> s.bytes()).sum() / bytes;
             return bytes / seconds;
         } finally {
-            Scratch.delete(directory);
+            PortableFiles.deleteTree(directory);
         }
     }
 
@@ -120,7 +121,7 @@ final class AppendThroughput implements Measurement {
         try {
             return RawFiles.write(directory, chunkBytes, fileBytes, scale.appendBytes());
         } finally {
-            Scratch.delete(directory);
+            PortableFiles.deleteTree(directory);
         }
     }
 }

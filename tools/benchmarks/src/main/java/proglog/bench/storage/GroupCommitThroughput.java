@@ -17,6 +17,7 @@ import proglog.bench.Samples;
 import proglog.bench.Scale;
 import proglog.bench.Scratch;
 import proglog.bench.Workload;
+import proglog.storage.PortableFiles;
 import proglog.storage.SegmentedLog;
 import proglog.storage.SyncPolicy;
 
@@ -86,7 +87,7 @@ final class GroupCommitThroughput implements Measurement {
             seen.add(CommitGroups.of(RawFiles.stores(directory)));
             return rate;
         } finally {
-            Scratch.delete(directory);
+            PortableFiles.deleteTree(directory);
         }
     }
 
@@ -116,7 +117,7 @@ final class GroupCommitThroughput implements Measurement {
                     * RawFiles.writeAndForce(
                             directory, (int) latest.bytesPerGroup(), scale.syncTime());
         } finally {
-            Scratch.delete(directory);
+            PortableFiles.deleteTree(directory);
         }
     }
 }

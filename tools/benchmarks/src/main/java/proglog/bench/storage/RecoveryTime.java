@@ -15,6 +15,7 @@ import proglog.bench.Samples;
 import proglog.bench.Scale;
 import proglog.bench.Scratch;
 import proglog.bench.Workload;
+import proglog.storage.PortableFiles;
 
 /// Compares opening a large log after a kill with opening an empty one, each in a JVM with a heap
 /// of 64 MiB. For one thread only.
@@ -35,11 +36,11 @@ final class RecoveryTime implements Measurement {
             for (int round = 0; round < Math.min(5, scale.rounds()); round++) {
                 large.add(open(directory, scale, 0));
                 empty.add(open(small, scale, 0));
-                Scratch.delete(small);
+                PortableFiles.deleteTree(small);
             }
         } finally {
-            Scratch.delete(directory);
-            Scratch.delete(small);
+            PortableFiles.deleteTree(directory);
+            PortableFiles.deleteTree(small);
         }
         return List.of(time(), heap());
     }

@@ -18,6 +18,7 @@ import proglog.bench.Samples;
 import proglog.bench.Scale;
 import proglog.bench.Scratch;
 import proglog.bench.Workload;
+import proglog.storage.PortableFiles;
 import proglog.storage.SegmentedLog;
 import proglog.storage.SyncPolicy;
 
@@ -43,8 +44,8 @@ public final class SyncLatency implements Measurement {
                             () -> keep(raws, raw(raw, bytes, count)));
             return List.of(figure(rounds, bytes.capacity()));
         } finally {
-            Scratch.delete(directory);
-            Scratch.delete(rawDirectory);
+            PortableFiles.deleteTree(directory);
+            PortableFiles.deleteTree(rawDirectory);
         }
     }
 

@@ -30,6 +30,7 @@ import proglog.bench.ResidentMemory;
 import proglog.bench.Samples;
 import proglog.bench.Scratch;
 import proglog.cli.FreePorts;
+import proglog.storage.PortableFiles;
 
 /// `proglog bench dev`: the start, the memory and the time for [ApplicationTests] of `proglog dev`,
 /// beside one broker of Kafka.
@@ -181,7 +182,7 @@ public final class DevBench implements Callable<Integer> {
                 return new Tests(first, transaction, plain, classic, secondsSince(lap));
             }
         } finally {
-            Scratch.delete(broker.server.home());
+            PortableFiles.deleteTree(broker.server.home());
         }
     }
 
@@ -219,7 +220,7 @@ public final class DevBench implements Callable<Integer> {
                     residentMebibytes(server),
                     ResidentMemory.mebibytes(List.of(server.id())));
         } finally {
-            Scratch.delete(broker.server.home());
+            PortableFiles.deleteTree(broker.server.home());
         }
     }
 
