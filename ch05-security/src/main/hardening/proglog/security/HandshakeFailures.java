@@ -5,15 +5,14 @@ import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
+import proglog.LogThrottle;
+import proglog.LogThrottle.Rate;
 
 /// Logs why a TLS handshake failed: one line without a stack trace, ten lines a second at most.
 ///
@@ -25,19 +24,11 @@ final class HandshakeFailures {
 
     private static final Pattern ALERT_NAME = Pattern.compile("^\\([a-z_]+\\) ");
 
-    private static final Duration REPEAT_AFTER = Duration.ofHours(1);
-    private static final int MAX_REMEMBERED = 256;
-
-    private final LogRateLimit ofAll =
-            new LogRateLimit(10, Duration.ofSeconds(1), System::nanoTime);
-    private final Map<String, LogRateLimit> byFailure = // address and reason; guarded by itself
-            new LinkedHashMap<>() {
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, LogRateLimit> eldest) {
-                    return size() > MAX_REMEMBERED;
-                }
-            };
-
+    private final LogThrottle throttle =
+            new LogThrottle(
+                    new Rate(1, Duration.ofHours(1)),
+                    new Rate(10, Duration.ofSeconds(1)),
+                    logger::warn);
     private final String versions;
     private final UnaryOperator<String> advice;
 
@@ -68,20 +59,9 @@ final class HandshakeFailures {
     }
 
     private void log(InetSocketAddress remote, String reason) {
-        OptionalLong repeated = limitOf(remote.getAddress() + " " + reason).tryLog();
-        OptionalLong others = repeated.isPresent() ? ofAll.tryLog() : OptionalLong.empty();
-        if (others.isPresent()) {
-            long skipped = repeated.getAsLong() + others.getAsLong();
-            String more = skipped == 0 ? "" : " (%s earlier ones not shown)".formatted(skipped);
-            logger.warn("no TLS with {}: {}{}", HostPort.of(remote), reason, more);
-        }
-    }
-
-    private LogRateLimit limitOf(String failure) {
-        synchronized (byFailure) {
-            return byFailure.computeIfAbsent(
-                    failure, added -> new LogRateLimit(1, REPEAT_AFTER, System::nanoTime));
-        }
+        throttle.log(
+                remote.getAddress() + " " + reason,
+                () -> "no TLS with %s: %s".formatted(HostPort.of(remote), reason));
     }
 
     private String reason(Throwable failure) {

@@ -1,11 +1,16 @@
 package proglog.kafka;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import proglog.LogThrottle;
 import proglog.VisibleText;
 import proglog.named.GroupStore;
 import proglog.named.Holder;
@@ -22,7 +27,10 @@ import proglog.named.v1.Roster;
 /// and replacing a commit takes no room at all.
 final class GroupRoom {
 
-    private final Crowding crowding = new Crowding();
+    private static final Logger logger = LoggerFactory.getLogger(GroupRoom.class);
+
+    // A response has no room for the reason of a rejection.
+    private final LogThrottle rejections = LogThrottle.oncePer(Duration.ofMinutes(1), logger::warn);
     private final Map<String, Holder> holders = new HashMap<>(); // of the groups in use
     private final AtomicBoolean hasDemand = new AtomicBoolean();
 
@@ -125,7 +133,7 @@ final class GroupRoom {
 
     private void reject(Optional<String> obstacle, String rest) {
         if (obstacle.isPresent()) {
-            throw crowding.rejection(
+            throw rejection(
                     Errors.COORDINATOR_LOAD_IN_PROGRESS,
                     obstacle.get() + " of the memory for " + rest);
         }
@@ -135,11 +143,16 @@ final class GroupRoom {
     void requireOwn(String name, long bytes, boolean isOfAMember, Errors error) {
         long limit = (isOfAMember ? 2 : 1) * Limits.GROUP_BYTES;
         if (bytes > limit) {
-            throw crowding.rejection(
+            throw rejection(
                     error,
                     ("the consumer group '%s' is limited to %s bytes: give it fewer members,"
                                     + " smaller subscriptions or less metadata")
                             .formatted(VisibleText.line(name), limit));
         }
+    }
+
+    private ApiException rejection(Errors error, String reason) {
+        rejections.log(reason);
+        return error.exception(reason);
     }
 }

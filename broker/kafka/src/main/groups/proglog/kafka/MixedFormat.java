@@ -1,16 +1,22 @@
 package proglog.kafka;
 
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import proglog.Deadline;
+import proglog.LogThrottle;
 import proglog.named.Topics;
 
 /// Keeps a group from having both protocols while a node could not read that. The newcomer then
 /// retries, and the members that the group has keep all partitions. Thread-safe.
-record MixedFormat(Topics topics, Coordinator coordinator, Crowding crowding) {
+record MixedFormat(Topics topics, Coordinator coordinator, LogThrottle rejections) {
+
+    private static final Logger logger = LoggerFactory.getLogger(MixedFormat.class);
 
     MixedFormat(Topics topics, Coordinator coordinator) {
-        this(topics, coordinator, new Crowding());
+        this(topics, coordinator, LogThrottle.oncePer(Duration.ofMinutes(1), logger::warn));
     }
 
     /// Makes the cluster use the format if a member's join of the group `name` needs it, which may
@@ -28,10 +34,11 @@ record MixedFormat(Topics topics, Coordinator coordinator, Crowding crowding) {
             topics.useMixedGroups(Deadline.after(Limits.PATIENCE));
             return () -> {};
         } catch (StatusRuntimeException failure) {
-            throw crowding.rejection(
-                    Errors.COORDINATOR_LOAD_IN_PROGRESS,
+            String reason =
                     "a consumer waits for its group's members of the other protocol to leave: "
-                            + failure.getStatus().getDescription());
+                            + failure.getStatus().getDescription();
+            rejections.log(reason);
+            throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception(reason);
         }
     }
 }

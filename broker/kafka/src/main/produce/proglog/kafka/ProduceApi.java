@@ -19,7 +19,10 @@ import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import proglog.Deadline;
+import proglog.LogThrottle;
 import proglog.OffsetRange;
 import proglog.named.KafkaBatch;
 import proglog.named.Need;
@@ -31,6 +34,8 @@ import proglog.named.v1.LogState;
 /// Appends the batches of producers. Whatever `acks` is set to, an acknowledgement means that a
 /// majority of the replicas has synced the batch, or more with [MinInSync]. Thread-safe.
 final class ProduceApi {
+
+    private static final Logger logger = LoggerFactory.getLogger(ProduceApi.class);
 
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
@@ -45,7 +50,8 @@ final class ProduceApi {
     private final MemoryPool records = new MemoryPool(Limits.BUDGET_BYTES); // until their commit
     private final MemoryPool responses;
     private final ReplicaRoom room;
-    private final Crowding crowding = new Crowding();
+    // A response has no room for the reason of a rejection.
+    private final LogThrottle rejections = LogThrottle.oncePer(Duration.ofMinutes(1), logger::warn);
     private final Map<Partition, Backlog> backlogs =
             Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -237,7 +243,8 @@ final class ProduceApi {
 
         private void reject(Errors error, Optional<String> obstacle) {
             if (obstacle.isPresent()) {
-                throw crowding.rejection(error, obstacle.get());
+                rejections.log(obstacle.get());
+                throw error.exception(obstacle.get());
             }
         }
 
