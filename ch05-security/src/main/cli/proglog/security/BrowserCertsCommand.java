@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 import proglog.Bytes;
+import proglog.storage.AtomicFile;
 
 /// `proglog certs browser`: makes the file by which a browser shows a client's certificate.
 @Command(

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import proglog.storage.AtomicFile;
 
 /// A PEM file with certificates, in the directory of a CA or of a node. Immutable.
 ///
@@ -57,7 +58,7 @@ record CertificateFile(Path path, FileContents contents, List<X509Certificate> c
                     .toList();
         } catch (FileSystemException failure) {
             throw new IOException(
-                    "cannot read %s: %s".formatted(folder, AtomicFile.reason(failure)), failure);
+                    "cannot read %s: %s".formatted(folder, CertificateFiles.reason(failure)), failure);
         }
     }
 
@@ -76,8 +77,12 @@ record CertificateFile(Path path, FileContents contents, List<X509Certificate> c
 
     /// Puts `others` in the places of the file's certificates. All else in it stays, such as a key.
     void replaceBy(List<X509Certificate> others) throws IOException {
-        AtomicFile.replace(
-                path, contents.edited(path, text -> PemPart.withCertificates(text, others)));
+        try {
+            AtomicFile.replace(
+                    path, contents.edited(path, text -> PemPart.withCertificates(text, others)));
+        } catch (FileSystemException failure) {
+            throw CertificateFiles.cannotWrite(path.toString(), failure);
+        }
     }
 
     /// What `certificate` is for, in a few words.

@@ -1,14 +1,18 @@
 package proglog.security;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import proglog.Bytes;
+import proglog.storage.AtomicFile;
 
 /// Writes new certificates and keys into a directory: all of them or none. Not thread-safe.
 final class CertificateFiles {
@@ -20,15 +24,23 @@ final class CertificateFiles {
         this.directory = directory;
     }
 
-    private record PlannedFile(AtomicFile file, String purpose) {
+    private record PlannedFile(Path path, String permissions, Bytes contents, String purpose) {
+
+        void create() throws IOException {
+            try {
+                AtomicFile.create(path, permissions, contents);
+            } catch (FileSystemException failure) {
+                throw cannotWrite(path.toString(), failure);
+            }
+        }
 
         int width() {
-            return file.path().toString().length();
+            return path.toString().length();
         }
 
         String line(int width) {
             String gap = " ".repeat(width - width());
-            return "%s%s %s  %s".formatted(file.path(), gap, file.permissions(), purpose);
+            return "%s%s %s  %s".formatted(path, gap, permissions, purpose);
         }
     }
 
@@ -50,9 +62,7 @@ final class CertificateFiles {
 
     /// Adds a file with these permissions and contents.
     CertificateFiles add(String name, String purpose, String permissions, Bytes contents) {
-        planned.add(
-                new PlannedFile(
-                        new AtomicFile(directory.resolve(name), contents, permissions), purpose));
+        planned.add(new PlannedFile(directory.resolve(name), permissions, contents, purpose));
         return this;
     }
 
@@ -64,8 +74,8 @@ final class CertificateFiles {
         try {
             createDirectory();
             for (PlannedFile each : planned) {
-                each.file().create();
-                written.add(each.file().path());
+                each.create();
+                written.add(each.path());
             }
             complete = true;
         } finally {
@@ -81,16 +91,28 @@ final class CertificateFiles {
         try {
             Files.createDirectories(directory);
         } catch (FileSystemException failure) {
-            throw new IOException(
-                    "cannot write %s: %s".formatted(failure.getFile(), AtomicFile.reason(failure)),
-                    failure);
+            throw cannotWrite(String.valueOf(failure.getFile()), failure);
         }
+    }
+
+    static IOException cannotWrite(String file, FileSystemException failure) {
+        return new IOException("cannot write %s: %s".formatted(file, reason(failure)), failure);
+    }
+
+    /// Why a file cannot be read or written.
+    static String reason(FileSystemException failure) {
+        return switch (failure) {
+            case FileAlreadyExistsException _ -> "it exists";
+            case NoSuchFileException _ -> "no such file or directory";
+            case AccessDeniedException _ -> "permission denied";
+            default -> String.valueOf(failure.getReason());
+        };
     }
 
     private void refuseToOverwrite() throws IOException {
         List<String> existing =
                 planned.stream()
-                        .map(each -> each.file().path())
+                        .map(PlannedFile::path)
                         .filter(path -> Files.exists(path, LinkOption.NOFOLLOW_LINKS))
                         .map(Path::toString)
                         .toList();

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import java.util.zip.GZIPOutputStream;
+import proglog.storage.AtomicFile;
 
 /// Writes a [BackupFile] to a stream, or to a file that gets its name once it is complete and
 /// synced. Not thread-safe.
@@ -19,7 +20,7 @@ final class BackupWriter implements AutoCloseable {
 
     private static final int GZIP_BUFFER_BYTES = 128 * 1024;
 
-    private final Optional<PartialFile> file;
+    private final Optional<AtomicFile> file;
     private final OutputStream target;
     private final CRC32C checksum = new CRC32C();
     private final DataOutputStream out;
@@ -27,7 +28,7 @@ final class BackupWriter implements AutoCloseable {
     private long bytes;
     private long remaining; // of the current file
 
-    private BackupWriter(Optional<PartialFile> file, OutputStream target) {
+    private BackupWriter(Optional<AtomicFile> file, OutputStream target) {
         this.file = file;
         this.target = target;
         this.out =
@@ -38,8 +39,8 @@ final class BackupWriter implements AutoCloseable {
     /// Starts writing `target`, which must not exist. Only its owner may read it, as with the log.
     /// A file whose name ends in `.gz` is compressed.
     static BackupWriter create(Path target) throws IOException {
-        PartialFile file = PartialFile.create(target);
-        OutputStream out = Files.newOutputStream(file.path());
+        AtomicFile file = AtomicFile.begin(target, AtomicFile.SECRET);
+        OutputStream out = Files.newOutputStream(file.draft());
         return new BackupWriter(
                         Optional.of(file),
                         compresses(target) ? new GZIPOutputStream(out, GZIP_BUFFER_BYTES) : out)
@@ -111,7 +112,7 @@ final class BackupWriter implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (file.isPresent()) {
-            try (PartialFile _ = file.get()) {
+            try (AtomicFile _ = file.get()) {
                 target.close();
             }
         }

@@ -205,6 +205,7 @@ record Layers(String root) {
                 .should()
                 .dependOnClassesThat(
                         resideInAPackage(below("storage"))
+                                .and(not(simpleName("AtomicFile")))
                                 .and(not(simpleName("DurableFiles")))
                                 .and(not(simpleName("PortableFiles")))
                                 .and(not(simpleName("StorageListener")))
@@ -272,6 +273,7 @@ record Layers(String root) {
         return noClasses()
                 .that(
                         resideInAPackage(root + ".storage..")
+                                .and(not(simpleName("AtomicFile")))
                                 .and(not(simpleName("DurableFiles")))
                                 .and(not(simpleName("MappedFile")))
                                 .and(not(simpleName("LostWrites"))) // begins again after one
