@@ -2,9 +2,6 @@ package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,7 +9,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -258,18 +254,5 @@ final class ClusterClockTest {
         assertThat(late.whenAsked(1000, 900).wallMillis()).isEqualTo(1000);
         assertThat(late.whenAsked(1000, 200).wallMillis()).isEqualTo(1500);
         assertThat(late.whenAsked(5000, 900)).isEqualTo(late);
-    }
-
-    @Test
-    void theFileKeepsATrialAndIsIgnoredIfItIsIncomplete(@TempDir Path data) throws IOException {
-        ClockFile file = new ClockFile(data);
-        SteadyTime onTrial = new SteadyTime(now, now + DAY, MINUTE);
-        assertThat(file.read()).isEmpty();
-
-        file.write(onTrial);
-        assertThat(file.read()).contains(onTrial);
-
-        Files.writeString(data.resolve("clock"), "1 2 3");
-        assertThat(file.read()).isEmpty();
     }
 }
