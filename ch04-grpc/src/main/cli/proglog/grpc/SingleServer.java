@@ -3,10 +3,9 @@ package proglog.grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import proglog.Consistency;
+import proglog.ConfirmedOffsets;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
-import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
@@ -25,10 +24,7 @@ record SingleServer(ManagedChannel channel, RemoteLog log) implements LogConnect
             return own;
         }
         try { // the node may be behind or cut off, and a linearizable read asks its leader
-            var _ = log.read(Long.MAX_VALUE - 1, Consistency.LINEARIZABLE, Deadline.never());
-            return log.offsets();
-        } catch (OffsetOutOfRangeException pastEnd) {
-            return pastEnd.range();
+            return ConfirmedOffsets.of(log, Deadline.never());
         } catch (NotPermittedException denied) {
             throw denied;
         } catch (LogUnavailableException alone) {

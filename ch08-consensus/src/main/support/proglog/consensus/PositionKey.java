@@ -6,6 +6,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
 
 /// Tells one saved position from the others in its log. Immutable.
 ///
@@ -57,6 +59,12 @@ public record PositionKey(String name, String owner) implements Comparable<Posit
 
     public boolean hasOwner() {
         return !owner.isEmpty();
+    }
+
+    /// Where this consumer continues: at its own position, or else at the one without an owner.
+    public Optional<Long> offsetIn(Map<PositionKey, Long> offsets) {
+        return Optional.ofNullable(offsets.get(this))
+                .or(() -> Optional.ofNullable(offsets.get(new PositionKey(name, ""))));
     }
 
     String stored() {

@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import proglog.CommitLog;
 import proglog.CommitLogException;
+import proglog.ConfirmedOffsets;
 import proglog.Deadline;
 import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.grpc.RemoteLog;
 import proglog.loadbalance.FanOut;
 import proglog.named.NamedLogs;
-import proglog.named.Partition;
 import proglog.named.Topics;
 import proglog.named.v1.LogState;
 
@@ -110,7 +110,7 @@ record TopicLogs(NamedLogs logs, List<String> names) {
     private CommitLog caughtUp(int partition, Deadline deadline, IntConsumer onUnconfirmed) {
         CommitLog log = reader(partition);
         try {
-            var _ = Partition.confirmedOffsets(log, deadline);
+            var _ = ConfirmedOffsets.of(log, deadline);
         } catch (LogUnavailableException _) {
             var _ = log.offsets(); // fails if the replica itself does not respond
             onUnconfirmed.accept(partition);

@@ -35,8 +35,7 @@ record TopicPositions(List<Total> consumers, boolean isPartial, int count) {
             Map<PositionKey, Long> offsets, List<PositionKey> current, LongUnaryOperator lags) {
 
         Optional<Long> position(PositionKey key) {
-            return Optional.ofNullable(offsets.get(key))
-                    .or(() -> Optional.ofNullable(offsets.get(new PositionKey(key.name(), ""))));
+            return key.offsetIn(offsets);
         }
 
         long lag(PositionKey key) {

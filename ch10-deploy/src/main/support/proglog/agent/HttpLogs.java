@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import proglog.CommitLog;
 import proglog.CommitLogException;
+import proglog.ConfirmedOffsets;
 import proglog.Deadline;
 import proglog.grpc.RemoteLog;
 import proglog.http.Handler;
@@ -14,7 +15,6 @@ import proglog.http.LogRoutes;
 import proglog.http.Request;
 import proglog.http.Response;
 import proglog.named.NamedLogs;
-import proglog.named.Partition;
 import proglog.observability.AdminServer;
 
 /// Chapter 1's routes on the admin port: at `/` for the default log, and below `/logs/NAME` for a
@@ -89,7 +89,7 @@ record HttpLogs(CommitLog defaultLog, NamedLogs logs) {
         if (first.status() != 404) {
             return first;
         }
-        var _ = Partition.confirmedOffsets(log, Deadline.after(TIMEOUT));
+        var _ = ConfirmedOffsets.of(log, Deadline.after(TIMEOUT));
         return routes.handle(request);
     }
 }

@@ -17,6 +17,7 @@ import proglog.Appender;
 import proglog.Batch;
 import proglog.Bytes;
 import proglog.CommitLog;
+import proglog.ConfirmedOffsets;
 import proglog.Consistency;
 import proglog.Deadline;
 import proglog.LogCursor;
@@ -178,7 +179,7 @@ public final class Partition implements CommitLog {
     public OffsetRange trim(OptionalLong offset, Deadline deadline) {
         start.requireMayTrim(settings());
         long term = log.consensus().leadership().term();
-        OffsetRange held = confirmedOffsets(log, deadline);
+        OffsetRange held = ConfirmedOffsets.of(log, deadline);
         long first = offset.orElse(held.next());
         if (first < 0 || first > held.next()) {
             throw new OffsetOutOfRangeException(first, held);
@@ -193,18 +194,7 @@ public final class Partition implements CommitLog {
 
     /// Its offsets, if this node leads. No later leader has a lower first or next offset.
     public OffsetRange confirmedOffsets(Deadline deadline) {
-        return start.confirm(confirmedOffsets(log, deadline), deadline);
-    }
-
-    /// The offsets of `log`, with every record that was acknowledged before this call. A replica's
-    /// own offsets may be stale, so this makes a linearizable read past the end.
-    public static OffsetRange confirmedOffsets(CommitLog log, Deadline deadline) {
-        try {
-            var _ = log.read(Long.MAX_VALUE - 1, Consistency.LINEARIZABLE, deadline);
-            return log.offsets();
-        } catch (OffsetOutOfRangeException pastEnd) {
-            return pastEnd.range();
-        }
+        return start.confirm(ConfirmedOffsets.of(log, deadline), deadline);
     }
 
     /// The present settings of its topic.

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.ConfirmedOffsets;
 import proglog.OffsetRange;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
@@ -64,7 +65,7 @@ final class BirthOnDiskTest {
             var _ = log.consensus().awaitLeader(Duration.ofSeconds(30));
             var _ = log.append(Message.of("value").toEnvelope());
 
-            assertThat(Partition.confirmedOffsets(log, LoneReplica.deadline()))
+            assertThat(ConfirmedOffsets.of(log, LoneReplica.deadline()))
                     .isEqualTo(new OffsetRange(0, offset + 1));
             assertThat(log.consensus().leadership().term()).isEqualTo(term);
             assertThat(assigned().getPhase()).isEqualTo(Phase.PHASE_FOUNDER);

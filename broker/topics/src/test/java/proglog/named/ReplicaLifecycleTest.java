@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.ConfirmedOffsets;
 import proglog.OffsetRange;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
@@ -88,7 +89,7 @@ final class ReplicaLifecycleTest {
     }
 
     private void assertHasTheRecord() {
-        assertThat(Partition.confirmedOffsets(opened(), LoneReplica.deadline()))
+        assertThat(ConfirmedOffsets.of(opened(), LoneReplica.deadline()))
                 .isEqualTo(new OffsetRange(0, 1));
     }
 

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import proglog.Bytes;
 import proglog.CommitLog;
+import proglog.ConfirmedOffsets;
 import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.grpc.LogConnection;
 import proglog.grpc.WaitNotice;
 import proglog.loadbalance.Producer;
 import proglog.loadbalance.Proglog;
-import proglog.named.Partition;
 
 /// The connection to a cluster, by chapter 9's client, which finds the leader and retries.
 /// Thread-safe.
@@ -53,7 +53,7 @@ record ClusterConnection(Proglog client, Proglog cluster) implements LogConnecti
 
     @Override
     public OffsetRange offsets() {
-        return Partition.confirmedOffsets(log(), Deadline.never());
+        return ConfirmedOffsets.of(log(), Deadline.never());
     }
 
     @Override

@@ -34,9 +34,8 @@ record ListedPositions(
         return new ListedPositions(log, offsets, replaced, list.caller(), there);
     }
 
-    /// Where `consumer` continues: at its own position, or else at the one without an owner.
+    /// Where `consumer` continues.
     Optional<Long> of(PositionKey consumer) {
-        return Optional.ofNullable(offsets.get(consumer))
-                .or(() -> Optional.ofNullable(offsets.get(new PositionKey(consumer.name(), ""))));
+        return consumer.offsetIn(offsets);
     }
 }
