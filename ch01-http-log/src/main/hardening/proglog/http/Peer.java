@@ -31,12 +31,9 @@ record Peer(SocketChannel channel, ConnectionSlots.Slot slot, LogThrottle log) {
     }
 
     private static String name(Caller caller) {
-        StringBuilder safe = new StringBuilder();
-        caller.certificate()
-                .map(shown -> shown.getSubjectX500Principal().getName())
-                .orElse("a client without a certificate")
-                .codePoints()
-                .forEach(character -> VisibleText.append(safe, character));
-        return safe.toString();
+        return VisibleText.escape(
+                caller.certificate()
+                        .map(shown -> shown.getSubjectX500Principal().getName())
+                        .orElse("a client without a certificate"));
     }
 }

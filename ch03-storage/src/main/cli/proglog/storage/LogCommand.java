@@ -127,7 +127,7 @@ public final class LogCommand {
                 return "there is no such directory";
             }
             return Files.isDirectory(directory)
-                    ? TerminalText.escape(FailureText.of(failure))
+                    ? VisibleText.literal(FailureText.of(failure))
                     : "it is not a directory" + LogDirectory.hintForFile(directory);
         }
 

@@ -1,16 +1,23 @@
 package proglog.storage;
 
 import java.io.PrintWriter;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import proglog.Bytes;
 import proglog.LogRecord;
 import proglog.OffsetRange;
 import proglog.ProducerSequence;
+import proglog.VisibleText;
 
 /// A report as text, for people. Not thread-safe.
 final class TextReport implements Report {
+
+    private static final int SHOWN_BYTES = 1024;
 
     private final PrintWriter out;
     private final ReportFilter filter;
@@ -69,8 +76,7 @@ final class TextReport implements Report {
                         producer(frame.sequence()),
                         frame.hasMore() ? ", batch continues" : ""));
         for (LogRecord record : filter.records(frame)) {
-            out.println(
-                    "    offset " + record.offset() + "  " + TerminalText.quote(record.value()));
+            out.println("    offset " + record.offset() + "  " + show(record.value()));
             filter.nested().accept(record, this::nested);
         }
     }
@@ -94,7 +100,20 @@ final class TextReport implements Report {
     }
 
     private static String quote(Bytes bytes) {
-        return bytes.isNull() ? "null" : TerminalText.quote(bytes);
+        return bytes.isNull() ? "null" : show(bytes);
+    }
+
+    // UTF-8 as quoted text, anything else in hexadecimal. Long values are shortened.
+    private static String show(Bytes value) {
+        Bytes shown = value.slice(0, Math.min(value.length(), SHOWN_BYTES));
+        String cut =
+                shown.length() < value.length() ? "... (%s bytes)".formatted(value.length()) : "";
+        try {
+            CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(shown.asByteBuffer());
+            return '"' + VisibleText.literal(text.toString()) + '"' + cut;
+        } catch (CharacterCodingException _) {
+            return "0x" + HexFormat.of().formatHex(shown.toByteArray()) + cut;
+        }
     }
 
     private static String contents(Frame frame) {
@@ -150,6 +169,6 @@ final class TextReport implements Report {
 
     /// Escapes the line: the names and the content of files may contain control characters.
     private void print(String line) {
-        out.println(TerminalText.escape(line));
+        out.println(VisibleText.literal(line));
     }
 }

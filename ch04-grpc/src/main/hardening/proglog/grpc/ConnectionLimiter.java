@@ -153,10 +153,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private static String name(Attributes attributes) {
         SSLSession tls = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         try {
-            String name = tls == null ? ANONYMOUS : tls.getPeerPrincipal().getName();
-            StringBuilder safe = new StringBuilder();
-            name.codePoints().forEach(character -> VisibleText.append(safe, character));
-            return safe.toString();
+            return tls == null ? ANONYMOUS : VisibleText.escape(tls.getPeerPrincipal().getName());
         } catch (SSLPeerUnverifiedException _) {
             return ANONYMOUS;
         }

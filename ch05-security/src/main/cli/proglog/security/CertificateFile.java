@@ -58,7 +58,8 @@ record CertificateFile(Path path, FileContents contents, List<X509Certificate> c
                     .toList();
         } catch (FileSystemException failure) {
             throw new IOException(
-                    "cannot read %s: %s".formatted(folder, CertificateFiles.reason(failure)), failure);
+                    "cannot read %s: %s".formatted(folder, CertificateFiles.reason(failure)),
+                    failure);
         }
     }
 

@@ -14,6 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
+import proglog.VisibleText;
 import proglog.grpc.CommandLines;
 import proglog.security.CertificateAuthority.Request;
 
@@ -110,7 +111,7 @@ public final class CertsCommand implements Callable<Integer> {
         return CertsSubcommand.execute(
                 spec,
                 () -> {
-                    make().write().forEach(line -> out.println(LogText.of(line)));
+                    make().write().forEach(line -> out.println(VisibleText.brief(line)));
                     return CommandLine.ExitCode.OK;
                 });
     }

@@ -13,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import proglog.VisibleText;
 
 /// Base class of the commands below `proglog certs`, which work on the same directory. A failure is
 /// one line and exit code 1.
@@ -93,7 +94,7 @@ abstract class CertsSubcommand implements Callable<Integer> {
     }
 
     final void print(List<String> lines) {
-        lines.forEach(line -> out().println(LogText.of(line)));
+        lines.forEach(line -> out().println(VisibleText.brief(line)));
     }
 
     /// Prints a line to standard error.
@@ -102,7 +103,7 @@ abstract class CertsSubcommand implements Callable<Integer> {
     }
 
     private static void warn(CommandLine line, String text) {
-        line.getErr().println("proglog certs: " + LogText.of(text));
+        line.getErr().println("proglog certs: " + VisibleText.brief(text));
     }
 
     /// The CA in the directory, which must not have expired.

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bouncycastle.asn1.x509.GeneralName;
+import proglog.VisibleText;
 
 /// A DNS name or an IP address of a server, for its certificate.
 record HostName(String text, boolean isAddress) {
@@ -24,7 +25,8 @@ record HostName(String text, boolean isAddress) {
         String name = text.toLowerCase(Locale.ROOT);
         if (name.length() > MAX_LENGTH || !NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "'%s' is neither a host name nor an IP address".formatted(LogText.of(text)));
+                    "'%s' is neither a host name nor an IP address"
+                            .formatted(VisibleText.brief(text)));
         }
         return new HostName(name, false);
     }

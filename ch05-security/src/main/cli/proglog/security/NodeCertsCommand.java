@@ -8,6 +8,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import proglog.VisibleText;
 import proglog.security.CertificateAuthority.Request;
 
 /// `proglog certs node`: signs the certificates of a further node.
@@ -66,7 +67,7 @@ final class NodeCertsCommand extends CertsSubcommand {
                                 authority.issue(new Request("peer", Role.PEER, others, validity)))
                         .write());
         out().println(
-                        LogText.of(
+                        VisibleText.brief(
                                 "next: copy %s to the node, as its certs directory"
                                         .formatted(folder)));
         return ExitCode.OK;

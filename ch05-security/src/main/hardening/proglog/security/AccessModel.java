@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.casbin.jcasbin.model.Assertion;
 import org.casbin.jcasbin.model.Model;
+import proglog.VisibleText;
 
 /// A valid model in Casbin's format: it defines what the lines of a policy mean. Immutable.
 ///
@@ -53,7 +54,8 @@ final class AccessModel {
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             if (line.startsWith("[") && !isKnownSection(line)) {
-                throw AccessListException.at(file, i + 1, "unknown section " + LogText.of(line));
+                throw AccessListException.at(
+                        file, i + 1, "unknown section " + VisibleText.brief(line));
             }
             String name = line.replaceFirst("=.*", "").strip();
             if (name.matches("[rpgem]\\d*") && line.contains("=") && !defined.add(name)) {
@@ -102,7 +104,7 @@ final class AccessModel {
     /// The message of an exception that jCasbin has thrown, on one line.
     static String reason(RuntimeException failure) {
         String message = failure.getMessage();
-        return LogText.of(message == null ? failure.getClass().getSimpleName() : message);
+        return VisibleText.brief(message == null ? failure.getClass().getSimpleName() : message);
     }
 
     /// The fields of policy lines that begin with `type`; empty if the model defines none.

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import proglog.HostPort;
+import proglog.VisibleText;
 
 /// Explains in plain words why the JDK has rejected a certificate. Immutable.
 record CertificateDiagnosis(List<X509Certificate> authorities, Path authorityFile) {
@@ -32,20 +33,20 @@ record CertificateDiagnosis(List<X509Certificate> authorities, Path authorityFil
 
     /// The certificate's subject, escaped for the log.
     static String name(X509Certificate certificate) {
-        return LogText.of(certificate.getSubjectX500Principal().getName());
+        return VisibleText.brief(certificate.getSubjectX500Principal().getName());
     }
 
     private static String remote(SSLEngine engine) {
         String host = String.valueOf(engine.getPeerHost());
         int port = engine.getPeerPort(); // -1 if unknown
-        return LogText.of(port < 0 ? host : new HostPort(host, port).toString());
+        return VisibleText.brief(port < 0 ? host : new HostPort(host, port).toString());
     }
 
     private String reason(
             X509Certificate[] chain, Role role, SSLEngine engine, CertificateException rejection) {
         X509Certificate certificate = chain[0];
         if (!isSignedByAuthority(chain[chain.length - 1])) {
-            return "is not signed by " + LogText.of(authorityFile.toString());
+            return "is not signed by " + VisibleText.brief(authorityFile.toString());
         }
         try {
             certificate.checkValidity();
@@ -58,8 +59,8 @@ record CertificateDiagnosis(List<X509Certificate> authorities, Path authorityFil
             return role == Role.SERVER ? "is not made for servers" : "is not made for clients";
         }
         return role == Role.SERVER && isAboutHostName(rejection)
-                ? "is not for the host name " + LogText.of(engine.getPeerHost())
-                : "is rejected: " + LogText.of(String.valueOf(rejection.getMessage()));
+                ? "is not for the host name " + VisibleText.brief(engine.getPeerHost())
+                : "is rejected: " + VisibleText.brief(String.valueOf(rejection.getMessage()));
     }
 
     private boolean isSignedByAuthority(X509Certificate last) {

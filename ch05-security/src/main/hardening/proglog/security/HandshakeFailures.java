@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import proglog.HostPort;
 import proglog.LogThrottle;
 import proglog.LogThrottle.Rate;
+import proglog.VisibleText;
 
 /// Logs why a TLS handshake failed: one line without a stack trace, ten lines a second at most.
 ///
@@ -94,7 +95,7 @@ final class HandshakeFailures {
         String alert = "Received fatal alert: ";
         return message.startsWith(alert)
                 ? "it rejected the handshake with the alert "
-                        + LogText.of(message.substring(alert.length()))
-                : LogText.of(message);
+                        + VisibleText.brief(message.substring(alert.length()))
+                : VisibleText.brief(message);
     }
 }

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import proglog.VisibleText;
 
 /// A node's own certificate, as those who call the node judge it at one moment. Immutable.
 ///
@@ -90,7 +91,7 @@ record OwnCertificate(TlsMaterial material, Role role, Instant now) {
                 ? Optional.empty()
                 : Optional.of(
                         "is not for the advertised host %s: issue one that names this host"
-                                .formatted(LogText.of(host)));
+                                .formatted(VisibleText.brief(host)));
     }
 
     private Optional<String> untrusted() {
@@ -113,7 +114,8 @@ record OwnCertificate(TlsMaterial material, Role role, Instant now) {
         return Optional.of(
                 "has no valid chain from its issuer %s to a CA that the node knows: %s"
                         .formatted(
-                                LogText.of(chain().getLast().getIssuerX500Principal().getName()),
+                                VisibleText.brief(
+                                        chain().getLast().getIssuerX500Principal().getName()),
                                 remedy));
     }
 

@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import proglog.ShellCommand;
+import proglog.VisibleText;
 
 /// A file in PEM format with certificates, a private key, or both. Each exception names the file.
 /// Immutable.
@@ -79,7 +80,8 @@ record PemFile(Path path, String text) {
         }
         return parts.isEmpty()
                 ? ": it is not PEM, which has a line -----BEGIN; convert it to PEM with openssl"
-                : ", but a part of the type '%s'".formatted(LogText.of(parts.getFirst().type()));
+                : ", but a part of the type '%s'"
+                        .formatted(VisibleText.brief(parts.getFirst().type()));
     }
 
     static String textOf(X509Certificate certificate) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.VisibleText;
 
 /// Parses a policy file. It rejects a line that no request can match, or that does not do what it
 /// appears to.
@@ -57,7 +58,7 @@ final class PolicyParser {
             }
         }
         policy.checkRoles();
-        policy.warnings.forEach(warning -> logger.warn("{}", LogText.of(warning)));
+        policy.warnings.forEach(warning -> logger.warn("{}", VisibleText.brief(warning)));
         return policy.lines;
     }
 
@@ -127,7 +128,7 @@ final class PolicyParser {
                     file,
                     number,
                     "begins with '%s', which the model does not define"
-                            .formatted(LogText.of(type)));
+                            .formatted(VisibleText.brief(type)));
         }
         if (values.size() != names.size()) {
             throw AccessListException.at(
@@ -143,7 +144,7 @@ final class PolicyParser {
             throw AccessListException.at(
                     file,
                     number,
-                    "the effect is allow or deny, not " + LogText.of(values.get(effect)));
+                    "the effect is allow or deny, not " + VisibleText.brief(values.get(effect)));
         }
     }
 
@@ -155,7 +156,8 @@ final class PolicyParser {
             throw AccessListException.at(file, number, AccessModel.reason(invalid));
         }
         if (!verdict.isValid()) {
-            throw AccessListException.at(file, number, LogText.of(verdict.problem().orElseThrow()));
+            throw AccessListException.at(
+                    file, number, VisibleText.brief(verdict.problem().orElseThrow()));
         }
         verdict.problem().ifPresent(problem -> warn(number, problem));
         if (line.hasLiteralStarInSubject()) {
@@ -173,13 +175,15 @@ final class PolicyParser {
         }
         for (NoClient one : noClients) {
             if (!roles.containsKey(one.subject())) {
-                throw AccessListException.at(file, one.line(), LogText.of(one.problem()));
+                throw AccessListException.at(file, one.line(), VisibleText.brief(one.problem()));
             }
         }
         for (Map.Entry<String, Integer> role : roles.entrySet()) {
             if (!named.contains(role.getKey())) {
                 throw AccessListException.at(
-                        file, role.getValue(), "no policy names " + LogText.of(role.getKey()));
+                        file,
+                        role.getValue(),
+                        "no policy names " + VisibleText.brief(role.getKey()));
             }
         }
     }

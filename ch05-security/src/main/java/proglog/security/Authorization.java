@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import proglog.Task;
+import proglog.VisibleText;
 
 /// Lets a call through if an [Authorizer] permits it, or else ends it as `PERMISSION_DENIED`.
 ///
@@ -56,7 +57,7 @@ public final class Authorization implements ServerInterceptor {
             return deny(
                     call,
                     Status.PERMISSION_DENIED.withDescription(
-                            "%s is open to no one".formatted(LogText.of(method))));
+                            "%s is open to no one".formatted(VisibleText.brief(method))));
         }
         return guard(call, headers, next, new Permit(authorizer, subject.get(), access.get()));
     }

@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
 import proglog.Task;
+import proglog.VisibleText;
 
 /// A value that is parsed from a set of files, and parsed again when they change. Thread-safe.
 ///
@@ -88,7 +90,7 @@ final class ReloadedFiles<T> implements AutoCloseable {
             isRejected = true;
             current = parser.parse(contents);
             isRejected = false;
-            logger.info("{} changed and is in force", LogText.of(files));
+            logger.info("{} changed and is in force", names());
             return true;
         } catch (IOException failure) {
             logOnce(String.valueOf(failure.getMessage()));
@@ -122,8 +124,8 @@ final class ReloadedFiles<T> implements AutoCloseable {
             lastFailure = reason;
             logger.warn(
                     "{} changed but is invalid; the old contents stay in force: {}",
-                    LogText.of(files),
-                    LogText.of(reason));
+                    names(),
+                    VisibleText.brief(reason));
         }
     }
 
@@ -138,5 +140,11 @@ final class ReloadedFiles<T> implements AutoCloseable {
     @Override
     public void close() {
         thread.close();
+    }
+
+    private String names() {
+        return files.stream()
+                .map(file -> VisibleText.brief(file.toString()))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -14,6 +14,7 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 import proglog.Task;
+import proglog.VisibleText;
 
 /// The client of a call. Two subjects with one name are equal.
 ///
@@ -114,6 +115,6 @@ public record Subject(String name, Optional<String> distinguishedName) {
 
     @Override
     public String toString() {
-        return LogText.of(name);
+        return VisibleText.brief(name);
     }
 }

@@ -3,6 +3,7 @@ package proglog.security;
 import io.grpc.Context;
 import java.util.List;
 import java.util.stream.Collectors;
+import proglog.VisibleText;
 
 /// The actions of which a caller needs one to call a method. Without any, the method is open.
 ///
@@ -24,7 +25,9 @@ record Access(List<Action> anyOf, String object) {
 
     /// The object of the policy's line that would permit the call.
     String policyObject() {
-        return object.equals(Authorizer.ANYTHING) ? Authorizer.EVERYTHING : LogText.of(object);
+        return object.equals(Authorizer.ANYTHING)
+                ? Authorizer.EVERYTHING
+                : VisibleText.brief(object);
     }
 
     boolean isOpen() {

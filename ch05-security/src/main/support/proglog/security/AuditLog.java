@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
+import proglog.VisibleText;
 
 /// Writes one line for each denied call, to the logger `proglog.audit`.
 ///
@@ -20,7 +21,7 @@ final class AuditLog {
     static void unauthenticated(ServerCall<?, ?> call, String reason) {
         logger.info(
                 "unauthenticated reason=\"{}\" method=\"{}\" peer={}",
-                LogText.of(reason),
+                VisibleText.brief(reason),
                 method(call),
                 peer(call));
     }
@@ -47,7 +48,7 @@ final class AuditLog {
     }
 
     private static String method(ServerCall<?, ?> call) {
-        return LogText.of(call.getMethodDescriptor().getFullMethodName());
+        return VisibleText.brief(call.getMethodDescriptor().getFullMethodName());
     }
 
     private static String peer(ServerCall<?, ?> call) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.VisibleText;
 
 /// The contents of the TLS files, checked: our identity, if we have one, and the CAs we trust.
 record TlsMaterial(
@@ -96,7 +97,7 @@ record TlsMaterial(
             if (permissions.contains(PosixFilePermission.OTHERS_READ)) {
                 logger.warn(
                         "{} can be read by everyone on this machine; chmod 600 it",
-                        LogText.of(key.toString()));
+                        VisibleText.brief(key.toString()));
             }
         }
     }

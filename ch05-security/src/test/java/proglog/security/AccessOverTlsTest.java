@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import proglog.LoggedLines;
 import proglog.OffsetRange;
+import proglog.VisibleText;
 import proglog.grpc.ServerLimits;
 import proglog.v1.ConsumeRequest;
 import proglog.v1.GetOffsetsRequest;
@@ -121,12 +122,12 @@ final class AccessOverTlsTest {
                     .isInstanceOf(StatusRuntimeException.class)
                     .hasMessage(
                             "PERMISSION_DENIED: %s is not permitted to %s *"
-                                    .formatted(LogText.of(name), call.phrase));
+                                    .formatted(VisibleText.brief(name), call.phrase));
 
             assertThat(audit.lines())
                     .singleElement()
                     .asString()
-                    .startsWith("INFO denied subject=\"" + LogText.of(name) + "\" action=")
+                    .startsWith("INFO denied subject=\"" + VisibleText.brief(name) + "\" action=")
                     .contains(" peer=127.0.0.1:")
                     .doesNotContain("\n", "\u202e");
         }

@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import proglog.Bytes;
+import proglog.VisibleText;
 import proglog.http.Handler;
 import proglog.http.Request;
 import proglog.http.Response;
-import proglog.security.LogText;
 
 /// The traces that ended last as indented text, the newest first: each span with its duration below
 /// its parent. Thread-safe.
@@ -69,7 +69,7 @@ final class TracesPage implements Handler {
 
     private static void appendTree(
             SpanData span, List<SpanData> trace, int depth, StringBuilder page) {
-        String name = "  ".repeat(depth) + LogText.of(span.getName());
+        String name = "  ".repeat(depth) + VisibleText.brief(span.getName());
         page.append(
                         String.format(
                                 Locale.ROOT,
@@ -100,7 +100,8 @@ final class TracesPage implements Handler {
             details.append("  called from span ").append(span.getParentSpanId());
         }
         if (span.getStatus().getStatusCode() == StatusCode.ERROR) {
-            details.append("  failed ").append(LogText.of(span.getStatus().getDescription()));
+            details.append("  failed ")
+                    .append(VisibleText.brief(span.getStatus().getDescription()));
         }
         return details.toString();
     }

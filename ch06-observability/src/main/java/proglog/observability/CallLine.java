@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import proglog.Task;
-import proglog.security.LogText;
+import proglog.VisibleText;
 
 /// The log line of one call. Thread-safe.
 final class CallLine {
@@ -55,7 +55,7 @@ final class CallLine {
             return "-";
         }
         try {
-            return LogText.of(session.getPeerPrincipal().getName());
+            return VisibleText.brief(session.getPeerPrincipal().getName());
         } catch (SSLPeerUnverifiedException _) {
             return "-"; // the client has no certificate
         }
@@ -106,7 +106,9 @@ final class CallLine {
     @Task("6.3")
     private static String reason(Status status) {
         String description = status.getDescription();
-        return status.isOk() || description == null ? "" : " (" + LogText.of(description) + ")";
+        return status.isOk() || description == null
+                ? ""
+                : " (" + VisibleText.brief(description) + ")";
     }
 
     @Task("6.3")

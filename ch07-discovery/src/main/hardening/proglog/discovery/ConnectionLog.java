@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.security.LogText;
+import proglog.VisibleText;
 
 /// Logs why this node has no connection with another one: each reason once, until it has one.
 /// Thread-safe.
@@ -28,9 +28,9 @@ final class ConnectionLog {
         if (refusals.isNew(caller.address(), reason)) {
             logger.warn(
                     "rejected {} of {}: {}",
-                    LogText.of(caller.name()),
-                    LogText.of(caller.address()),
-                    LogText.of(reason));
+                    VisibleText.brief(caller.name()),
+                    VisibleText.brief(caller.address()),
+                    VisibleText.brief(reason));
         }
     }
 
@@ -46,7 +46,7 @@ final class ConnectionLog {
         }
         // The reasons alternate while a node is down: connection refused, timeout, rejected again.
         if (unreachable.computeIfAbsent(address, _ -> ConcurrentHashMap.newKeySet()).add(reason)) {
-            logger.warn("cannot reach {}: {}", address, LogText.of(reason));
+            logger.warn("cannot reach {}: {}", address, VisibleText.brief(reason));
         }
     }
 
@@ -62,7 +62,7 @@ final class ConnectionLog {
         String from = ((InetSocketAddress) channel.remoteAddress()).getAddress().getHostAddress();
         String what = String.valueOf(cause.getMessage());
         if (malformed.isNew(from, what)) {
-            logger.warn("closed a connection with {}: {}", from, LogText.of(what));
+            logger.warn("closed a connection with {}: {}", from, VisibleText.brief(what));
         }
     }
 }

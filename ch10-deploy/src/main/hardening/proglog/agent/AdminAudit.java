@@ -2,9 +2,9 @@ package proglog.agent;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.VisibleText;
 import proglog.http.Request;
 import proglog.http.Response;
-import proglog.security.LogText;
 
 /// Rejects requests on the admin port with a line in the audit log, which has none of their
 /// headers.
@@ -17,10 +17,10 @@ final class AdminAudit {
     static Response denied(Request request, int status, String reason) {
         audit.info(
                 "denied method={} path=\"{}\" peer={} reason=\"{}\"",
-                LogText.of(request.method()),
-                LogText.of(request.path()),
+                VisibleText.brief(request.method()),
+                VisibleText.brief(request.path()),
                 request.caller().address(),
-                LogText.of(reason));
+                VisibleText.brief(reason));
         return Response.error(status, reason);
     }
 }

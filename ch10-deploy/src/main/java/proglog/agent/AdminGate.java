@@ -7,13 +7,13 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Task;
+import proglog.VisibleText;
 import proglog.http.Filter;
 import proglog.http.Handler;
 import proglog.http.Request;
 import proglog.http.Response;
 import proglog.security.Action;
 import proglog.security.Authorizer;
-import proglog.security.LogText;
 import proglog.security.Subject;
 
 /// Authorizes requests on the admin port. Immutable and thread-safe.
@@ -52,10 +52,10 @@ final class AdminGate implements Filter {
         }
         audit.info(
                 "denied method={} path=\"{}\" peer={} reason=\"{}\"",
-                LogText.of(request.method()),
-                LogText.of(request.path()),
+                VisibleText.brief(request.method()),
+                VisibleText.brief(request.path()),
                 request.caller().address(),
-                LogText.of(refusal.get()));
+                VisibleText.brief(refusal.get()));
         return Response.error(403, refusal.get());
     }
 

@@ -18,13 +18,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.Deadline;
 import proglog.ShellCommand;
+import proglog.VisibleText;
 import proglog.loadbalance.FanOut;
 import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.CopyState;
 import proglog.named.v1.CopyState.Phase;
 import proglog.named.v1.LogState;
-import proglog.security.LogText;
 
 /// Elects preferred leaders, and lists the replicas that are being moved. Thread-safe.
 record ReplicasApi(Topics topics) {
@@ -88,7 +88,7 @@ record ReplicasApi(Topics topics) {
         }
         return Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
                 topics.partition(topic, 0).isEmpty()
-                        ? "No such topic as " + LogText.of(topic)
+                        ? "No such topic as " + VisibleText.brief(topic)
                         : "No such partition as %s-%s".formatted(topic, index));
     }
 

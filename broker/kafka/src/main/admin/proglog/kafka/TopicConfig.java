@@ -18,10 +18,10 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 import org.jspecify.annotations.Nullable;
+import proglog.VisibleText;
 import proglog.grpc.RejectedException;
 import proglog.named.BrokerSettings;
 import proglog.named.TopicSetting;
-import proglog.security.LogText;
 
 /// Translates between the settings of a topic and Kafka's messages. The partitions check the
 /// values.
@@ -126,7 +126,7 @@ final class TopicConfig {
                 .findAny()
                 .orElseThrow(() ->
                         Errors.INVALID_CONFIG.exception(
-                                "there is no setting '%s'".formatted(LogText.of(name))));
+                                "there is no setting '%s'".formatted(VisibleText.brief(name))));
     }
 
     private static String editedList(
@@ -159,7 +159,7 @@ final class TopicConfig {
 
     private static void requireValue(String name, @Nullable String value, Errors error) {
         if (value == null) {
-            throw error.exception("%s needs a value".formatted(LogText.of(name)));
+            throw error.exception("%s needs a value".formatted(VisibleText.brief(name)));
         }
     }
 }

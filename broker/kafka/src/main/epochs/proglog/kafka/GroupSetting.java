@@ -3,9 +3,9 @@ package proglog.kafka;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
+import proglog.VisibleText;
 import proglog.named.BrokerSettings;
 import proglog.named.v1.GroupEntry;
-import proglog.security.LogText;
 
 /// The settings of an [EpochGroup] in milliseconds, with Kafka's names. The [BrokerSettings] have
 /// their defaults and bounds.
@@ -36,7 +36,7 @@ enum GroupSetting {
                         Errors.INVALID_CONFIG.exception(
                                 "Unknown group config name: %s; a group has only %s"
                                         .formatted(
-                                                LogText.of(name),
+                                                VisibleText.brief(name),
                                                 Stream.of(values())
                                                         .map(GroupSetting::key)
                                                         .toList())));
@@ -78,7 +78,7 @@ enum GroupSetting {
         } catch (NumberFormatException _) {
             throw Errors.INVALID_CONFIG.exception(
                     "Invalid value %s for configuration %s: Not a number of type INT"
-                            .formatted(LogText.of(value), key()));
+                            .formatted(VisibleText.brief(value), key()));
         }
         if (millis < least || millis > most) {
             throw Errors.INVALID_CONFIG.exception(

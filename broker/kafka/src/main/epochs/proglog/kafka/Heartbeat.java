@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import proglog.VisibleText;
 import proglog.named.v1.RosterMember;
-import proglog.security.LogText;
 
 /// A member's request to an [EpochGroup]. After its first one, a member sends only the fields that
 /// have changed, and the others are null.
@@ -58,7 +58,7 @@ record Heartbeat(
                 && Assignor.named(request.serverAssignor()).isEmpty()) {
             throw Errors.UNSUPPORTED_ASSIGNOR.exception(
                     "ServerAssignor %s is not supported. Supported assignors: uniform, range."
-                            .formatted(LogText.of(request.serverAssignor())));
+                            .formatted(VisibleText.brief(request.serverAssignor())));
         }
     }
 

@@ -25,10 +25,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
+import proglog.VisibleText;
 import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.RosterMember;
-import proglog.security.LogText;
 
 /// The two requests of the consumer protocol of KIP-848. Thread-safe.
 record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed) {
@@ -170,7 +170,8 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
     // With Kafka's words, which kafka-consumer-groups prints.
     private static ApiException missing(Coordinator.Term led, String name) {
         String how = led.find(name).isPresent() ? "is not a consumer group" : "not found";
-        return Errors.GROUP_ID_NOT_FOUND.exception("Group %s %s.".formatted(LogText.of(name), how));
+        return Errors.GROUP_ID_NOT_FOUND.exception(
+                "Group %s %s.".formatted(VisibleText.brief(name), how));
     }
 
     /// Waits until the present state of the member `id` of `group` is stored.

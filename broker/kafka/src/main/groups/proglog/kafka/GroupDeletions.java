@@ -13,9 +13,9 @@ import org.apache.kafka.common.protocol.Errors;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.VisibleText;
 import proglog.named.v1.Group;
 import proglog.named.v1.GroupDeletion;
-import proglog.security.LogText;
 
 /// Deletes consumer groups and their offsets, for Kafka's port and for `logs.v1.Logs`. A deletion
 /// is checked and proposed in one step, so that no member joins in between. It includes the offsets
@@ -31,7 +31,7 @@ record GroupDeletions(Coordinator coordinator) {
                 deleteOffsets(deletion.getGroup(), deletion.getTopicsMap());
             }
         } catch (ApiException rejection) {
-            String group = "consumer group '%s'".formatted(LogText.of(deletion.getGroup()));
+            String group = "consumer group '%s'".formatted(VisibleText.brief(deletion.getGroup()));
             throw switch (Errors.forException(rejection)) {
                 case GROUP_ID_NOT_FOUND ->
                         Status.NOT_FOUND

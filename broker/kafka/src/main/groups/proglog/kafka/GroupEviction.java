@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.VisibleText;
 import proglog.named.GroupStore;
 import proglog.named.OffsetsRetention;
 import proglog.named.v1.Group;
-import proglog.security.LogText;
 
 /// Evicts the groups that have been idle longest, while a share of the stored groups' memory is
 /// nearly full. [proglog.named.Holdings] say whose groups those are.
@@ -39,7 +39,7 @@ record GroupEviction(Coordinator coordinator, GroupSource source) {
                             + " principal holds the most of the memory for groups: reuse a"
                             + " group.id, delete abandoned groups, or set offsets-retention",
                     evicted,
-                    LogText.of(surplus.getFirst()));
+                    VisibleText.brief(surplus.getFirst()));
         }
     }
 

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import proglog.VisibleText;
 import proglog.named.History;
 import proglog.named.OffsetsRetention;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Commit;
 import proglog.named.v1.Group;
 import proglog.named.v1.LogState;
-import proglog.security.LogText;
 
 /// Decides what becomes of a group without members. The times are stored with its commits and its
 /// last generation, so every coordinator comes to the same result.
@@ -49,19 +49,19 @@ final class GroupExpiry {
     /// The line of the server log for the expiry of `group`.
     static String describe(Group group, CatalogueState all) {
         return "the consumer group '%s' has expired, %s%s"
-                .formatted(LogText.of(group.getName()), idle(group, all), advice(group));
+                .formatted(VisibleText.brief(group.getName()), idle(group, all), advice(group));
     }
 
     /// The same for the expiry of only the offsets that `part` of a group has.
     static String describePart(Group part, CatalogueState all) {
         return "offsets of the consumer group '%s' have expired, and are deleted: %s%s"
-                .formatted(LogText.of(part.getName()), offsets(part, all), advice(part));
+                .formatted(VisibleText.brief(part.getName()), offsets(part, all), advice(part));
     }
 
     /// The same for the eviction of `group`.
     static String describeEviction(Group group, CatalogueState all) {
         return "the consumer group '%s' is evicted, %s"
-                .formatted(LogText.of(group.getName()), idle(group, all));
+                .formatted(VisibleText.brief(group.getName()), idle(group, all));
     }
 
     private static String idle(Group group, CatalogueState all) {

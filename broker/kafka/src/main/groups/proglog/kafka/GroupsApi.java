@@ -37,12 +37,12 @@ import org.apache.kafka.common.requests.LeaveGroupRequest;
 import org.apache.kafka.common.requests.LeaveGroupResponse;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
+import proglog.VisibleText;
 import proglog.kafka.ConsumerGroup.State;
 import proglog.named.Need;
 import proglog.named.Topics;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Member;
-import proglog.security.LogText;
 
 /// The requests of a group's members, and those of tools about groups. Thread-safe.
 record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, MixedFormat mixed) {
@@ -350,7 +350,7 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
         }
         String name = result.groupId();
         String how = led.findEpochGroup(name).isPresent() ? "is not a classic group" : "not found";
-        result.setErrorMessage("Group %s %s.".formatted(LogText.of(name), how));
+        result.setErrorMessage("Group %s %s.".formatted(VisibleText.brief(name), how));
         throw Errors.GROUP_ID_NOT_FOUND.exception();
     }
 

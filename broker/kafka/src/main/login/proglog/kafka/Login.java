@@ -26,11 +26,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.jspecify.annotations.Nullable;
 import proglog.ConnectionSlots;
+import proglog.VisibleText;
 import proglog.kafka.SaslExchange.Challenge;
 import proglog.kafka.SaslExchange.Failure;
 import proglog.kafka.SaslExchange.Outcome;
 import proglog.kafka.SaslExchange.Success;
-import proglog.security.LogText;
 import proglog.security.PrincipalName;
 import proglog.security.Subject;
 
@@ -123,7 +123,8 @@ final class Login extends ChannelInboundHandlerAdapter {
         if (event instanceof SslHandshakeCompletionEvent tls && tls.isSuccess()) {
             Optional<Subject> known = principalWithoutLogin();
             hasPrincipal = known.isPresent();
-            known.ifPresent(subject -> client.identify(LogText.of(PrincipalName.whole(subject))));
+            known.ifPresent(
+                    subject -> client.identify(VisibleText.brief(PrincipalName.whole(subject))));
             if (!hasPrincipal) {
                 client.slot().use(NEWCOMER);
             } else if (client.takeSlot(slots)) {

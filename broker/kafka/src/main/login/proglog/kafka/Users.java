@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
 import proglog.FailureText;
+import proglog.VisibleText;
 import proglog.kafka.Accounts.Session;
 import proglog.named.v1.Registry;
-import proglog.security.LogText;
 
 /// The users in force, and the connections that have logged in. A connection lasts only while its
 /// user has a password with the same id. Thread-safe.
@@ -128,7 +128,7 @@ final class Users implements AutoCloseable {
             load();
             problem = "";
         } catch (IOException | RuntimeException | Error failure) { // the polling must go on
-            String reason = LogText.of(FailureText.of(failure));
+            String reason = VisibleText.brief(FailureText.of(failure));
             if (!reason.equals(problem)) {
                 logger.warn(
                         "{} changed but is invalid; the old contents stay in force: {}",

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import proglog.ConnectionSlots;
 import proglog.HostPort;
 import proglog.LogThrottle;
-import proglog.security.LogText;
+import proglog.VisibleText;
 
 /// The other end of a connection, as budgets and the server log name it. Thread-safe.
 final class Client {
@@ -101,7 +101,7 @@ final class Client {
     /// Logs what the node does to this client, and why. Lines that differ only in their numbers are
     /// throttled together.
     void report(String action, String reason) {
-        String safe = LogText.of(reason);
+        String safe = VisibleText.brief(reason);
         log.log(
                 principal + action + safe.replaceAll("\\d+", ""),
                 () -> "%s of %s at %s: %s".formatted(action, principal, address, safe));

@@ -29,9 +29,9 @@ import proglog.Appender;
 import proglog.ConnectionSlots;
 import proglog.Deadline;
 import proglog.OffsetRange;
+import proglog.VisibleText;
 import proglog.named.KafkaBatch;
 import proglog.named.Partition;
-import proglog.security.LogText;
 
 /// Handles the requests of one client in order, on its own virtual thread. Only that thread calls
 /// this class, except that the event loop delivers the requests.
@@ -85,7 +85,7 @@ final class Connection implements FrameReader.Receiver {
 
     static Connection start(
             Client client, Caller caller, ConnectionSlots.Slot slot, RequestHandler apis) {
-        client.identify(LogText.of(caller.principal()));
+        client.identify(VisibleText.brief(caller.principal()));
         Connection connection = new Connection(client, caller, slot, apis);
         client.channel().closeFuture().addListener(_ -> connection.wake());
         connection.thread.start();

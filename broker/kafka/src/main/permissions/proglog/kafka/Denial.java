@@ -5,9 +5,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
+import proglog.VisibleText;
 import proglog.named.Need;
 import proglog.named.v1.RuleEntry.Resource;
-import proglog.security.LogText;
 
 /// Audits a denied request, and tells its client what would allow the request.
 ///
@@ -19,7 +19,7 @@ record Denial(Need need, String name) {
             Set.of(Need.SEE_TOPIC, Need.SEE_EPOCHS, Need.FIND_TOPIC_TO_DELETE);
 
     RuntimeException of(Caller caller) {
-        String object = LogText.of(need.object(name));
+        String object = VisibleText.brief(need.object(name));
         // A producer and a consumer both ask for metadata first, so no one action is missing.
         boolean lacksAny = SEEING.contains(need);
         audit.info(

@@ -8,11 +8,11 @@ import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import proglog.VisibleText;
 import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleEntry.Operation;
 import proglog.named.v1.RuleEntry.Resource;
 import proglog.security.Authorizer;
-import proglog.security.LogText;
 import proglog.security.PrincipalName;
 
 /// Says whether the cluster can store a rule, and whether the rule does what it appears to. Our own
@@ -36,7 +36,7 @@ final class RuleChecks {
         require(
                 rule.getPrincipal().contains(":"),
                 "the principal '%s' has no type: write User:<name>"
-                        .formatted(LogText.of(rule.getPrincipal())));
+                        .formatted(VisibleText.brief(rule.getPrincipal())));
         require(!rule.getName().isEmpty(), "a resource needs a name");
         require(
                 Permission.hasNames(rule.getResource())
@@ -49,7 +49,7 @@ final class RuleChecks {
 
     static String noHost(String host) {
         return "'%s' is no host of a rule: write an IP address, or a network such as 10.0.0.0/8 or 2001:db8::/32"
-                .formatted(LogText.of(host));
+                .formatted(VisibleText.brief(host));
     }
 
     private static void require(boolean holds, String problem) {
@@ -90,7 +90,7 @@ final class RuleChecks {
 
     private static Optional<String> aboutPrincipal(String spelled) {
         Optional<String> name = Principal.of(spelled).map(Principal::name);
-        String shown = LogText.of(spelled);
+        String shown = VisibleText.brief(spelled);
         if (name.isEmpty()) {
             return Optional.of(
                     "the principal '%s' matches no client: a client is User:<name>, or User:<a distinguished name>"
@@ -122,14 +122,14 @@ final class RuleChecks {
                         .formatted(
                                 RuleLines.word(rule.getOperation()),
                                 RuleLines.word(rule.getResource()),
-                                LogText.of(rule.getName())));
+                                VisibleText.brief(rule.getName())));
     }
 
     private static Optional<String> aboutHost(RuleEntry rule) {
         return when(
                 !rule.getHost().isEmpty() && Network.parse(rule.getHost()).isEmpty(),
                 "the host '%s' matches no client: as in Kafka, a host is an IP address or a network"
-                        .formatted(LogText.of(rule.getHost())));
+                        .formatted(VisibleText.brief(rule.getHost())));
     }
 
     private static Optional<String> aboutName(RuleEntry rule) {
@@ -142,12 +142,12 @@ final class RuleChecks {
         return when(
                         rule.getResource() == RESOURCE_TOPIC && !isTopic,
                         "the rule for the topic '%s' can never match: a topic's name has letters, digits, dots, hyphens and underscores, and covers all its partitions"
-                                .formatted(LogText.of(name)))
+                                .formatted(VisibleText.brief(name)))
                 .or(() ->
                         when(
                                 name.contains(STAR),
                                 "the * in '%s' matches only a *: use a prefixed pattern"
-                                        .formatted(LogText.of(name))))
+                                        .formatted(VisibleText.brief(name))))
                 .or(() -> aboutSpaces("name", name));
     }
 
@@ -155,14 +155,14 @@ final class RuleChecks {
         return when(
                 !text.equals(text.strip()) || text.chars().anyMatch(Character::isISOControl),
                 "the %s '%s' has a control character, or a space at an end, and matches only with that; does it come from a file with Windows line ends?"
-                        .formatted(what, LogText.of(text)));
+                        .formatted(what, VisibleText.brief(text)));
     }
 
     private static Optional<String> aboutPower(RuleEntry rule) {
         return when(
                 isAdministrative(rule),
                 "%s may now change all users and rules, and so grant itself everything (manage on %s)"
-                        .formatted(LogText.of(rule.getPrincipal()), Authorizer.ACCESS));
+                        .formatted(VisibleText.brief(rule.getPrincipal()), Authorizer.ACCESS));
     }
 
     private static boolean isAdministrative(RuleEntry rule) {

@@ -20,13 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CommitLogException;
 import proglog.Deadline;
+import proglog.VisibleText;
 import proglog.named.v1.AccessChanged;
 import proglog.named.v1.Registry;
 import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleLine;
 import proglog.named.v1.UserEntry;
 import proglog.security.Authorizer;
-import proglog.security.LogText;
 import proglog.security.Subject;
 
 /// The users and ACL rules that the cluster stores, as this node knows them. Thread-safe.
@@ -224,7 +224,7 @@ public final class StoredAccess {
                         "{} subject=\"{}\" rule=\"{}\"",
                         verb,
                         caller,
-                        LogText.of(
+                        VisibleText.brief(
                                 String.join(
                                         ", ",
                                         line.getPrincipal(),

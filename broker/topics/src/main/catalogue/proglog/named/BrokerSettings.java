@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import proglog.VisibleText;
 import proglog.named.v1.LogState;
-import proglog.security.LogText;
 
 /// The settings that a node takes under the names of a Kafka broker. Immutable.
 public final class BrokerSettings {
@@ -118,7 +118,7 @@ public final class BrokerSettings {
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "'%s' is not among the broker settings in docs/reference/settings.md"
-                                        .formatted(LogText.of(name))));
+                                        .formatted(VisibleText.brief(name))));
     }
 
     private static long whole(String name, String value, long least, long most) {
@@ -130,7 +130,7 @@ public final class BrokerSettings {
         }
         throw new IllegalArgumentException(
                 "%s is '%s', must be a whole number from %s to %s"
-                        .formatted(name, LogText.of(value), least, most));
+                        .formatted(name, VisibleText.brief(value), least, most));
     }
 
     private void requireOrder(String lower, String higher, int gap) {

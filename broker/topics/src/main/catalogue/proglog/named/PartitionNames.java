@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import proglog.VisibleText;
 import proglog.named.v1.LogState;
 import proglog.security.Authorizer;
-import proglog.security.LogText;
 
 /// The names of partitions. The first partition of the topic `orders` is called `orders`; the
 /// further ones are `orders:1`, `orders:2`, and so on, without a gap.
@@ -66,11 +66,11 @@ final class PartitionNames {
         if (colon > 0 && isTopic(name.substring(0, colon))) {
             throw new IllegalArgumentException(
                     "'%s' names no partition: partition 0 is called just '%2$s', and the next ones '%2$s:1', '%2$s:2', and so on"
-                            .formatted(LogText.of(name), name.substring(0, colon)));
+                            .formatted(VisibleText.brief(name), name.substring(0, colon)));
         }
         throw new IllegalArgumentException(
                 "'%s' is not a valid topic name: use 1 to 249 letters, digits, dots, hyphens and underscores"
-                        .formatted(LogText.of(name)));
+                        .formatted(VisibleText.brief(name)));
     }
 
     /// Rejects the name of a new `topic` if Kafka reserves it. A stored topic may have such a name.

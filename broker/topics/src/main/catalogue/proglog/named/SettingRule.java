@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import proglog.VisibleText;
 import proglog.grpc.RejectedException;
-import proglog.security.LogText;
 
 /// One of Kafka's topic settings, with the values that Proglog accepts. Those always include
 /// Kafka's default. Immutable.
@@ -162,7 +162,7 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                 .orElseThrow(() ->
                         rejection(
                                 "a topic has no setting '%s'; docs/reference/topic-settings.md lists the settings"
-                                        .formatted(LogText.of(name))));
+                                        .formatted(VisibleText.brief(name))));
     }
 
     /// The text to store for `value`. Rejects a value that is not accepted.
@@ -173,7 +173,10 @@ record SettingRule(String name, String defaultValue, Values values, String broke
                 .orElseThrow(() ->
                         rejection(
                                 "%s is '%s', must be %s"
-                                        .formatted(name, LogText.of(value), values.expected())));
+                                        .formatted(
+                                                name,
+                                                VisibleText.brief(value),
+                                                values.expected())));
     }
 
     private Optional<String> parse(String text) {

@@ -22,7 +22,8 @@ import proglog.storage.SteadyTime;
 ///   <trusted time> <claimed time> <length of the trial>\n        see SteadyTime
 /// ```
 ///
-/// It is replaced in one step. A node that has lost it goes on from its first start, and so deletes late.
+/// It is replaced in one step. A node that has lost it goes on from its first start, and so deletes
+/// late.
 final class ClockFile {
 
     private static final Logger logger = LoggerFactory.getLogger(ClockFile.class);

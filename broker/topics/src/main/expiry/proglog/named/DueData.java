@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import proglog.CommitLogException;
 import proglog.ShellCommand;
+import proglog.VisibleText;
 import proglog.consensus.CommandLog;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.jraft.NodeFiles;
@@ -20,7 +21,6 @@ import proglog.loadbalance.FanOut;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Group;
 import proglog.named.v1.LogState;
-import proglog.security.LogText;
 import proglog.storage.SealedStore;
 import proglog.storage.SegmentedLogConfig;
 
@@ -211,7 +211,7 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
     }
 
     private static String describe(Group group, OffsetsRetention retention) {
-        String name = LogText.of(group.getName());
+        String name = VisibleText.brief(group.getName());
         return group.getCommitsMap().values().stream().anyMatch(one -> one.getRetentionMillis() > 0)
                 ? "group %s: offsets that its client has committed with a retention time; to keep them, start a consumer of the group"
                         .formatted(name)

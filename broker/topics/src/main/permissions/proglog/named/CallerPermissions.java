@@ -5,8 +5,8 @@ import io.grpc.Status;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.VisibleText;
 import proglog.security.Authorizer;
-import proglog.security.LogText;
 import proglog.security.Subject;
 
 /// Checks a gRPC call in its handler: for the resources in the request's body, and again before a
@@ -63,7 +63,7 @@ record CallerPermissions(Permissions all) {
                 "denied subject=\"{}\" action={} object=\"{}\" method=\"{}\"",
                 all.subject(),
                 need.action(),
-                LogText.of(object),
+                VisibleText.brief(object),
                 method.getFullMethodName());
         return Status.PERMISSION_DENIED
                 .withDescription(denial(all.subject(), need, object))
@@ -74,6 +74,6 @@ record CallerPermissions(Permissions all) {
     static String denial(Subject caller, Need need, String object) {
         String word = object.startsWith(Authorizer.LOGS) ? need.word() : need.action();
         return "%s is not permitted to %s %s; proglog acl check says why"
-                .formatted(caller, word, LogText.of(object));
+                .formatted(caller, word, VisibleText.brief(object));
     }
 }

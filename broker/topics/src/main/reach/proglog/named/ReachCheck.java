@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
+import proglog.VisibleText;
 import proglog.consensus.ClusterNode;
 import proglog.named.v1.ListenerReport;
 import proglog.security.CertificateWatch;
-import proglog.security.LogText;
 import proglog.security.MutualTls;
 
 /// Checks what the node's clients will meet, and logs each change of the result. Thread-safe.
@@ -61,7 +61,7 @@ final class ReachCheck {
                 .forEach(fault ->
                         logger.warn(
                                 "this node cannot be reached as it advertises: {}",
-                                LogText.of(fault)));
+                                VisibleText.brief(fault)));
         if (found.isEmpty() && !logged.isEmpty()) {
             logger.info("the advertised addresses and the certificates pass the check again");
         }

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import proglog.Deadline;
+import proglog.VisibleText;
 import proglog.consensus.ClusterNode;
 import proglog.grpc.LogService;
 import proglog.named.v1.BalancerGrpc;
@@ -27,7 +28,6 @@ import proglog.named.v1.RebalanceRequest.Step;
 import proglog.named.v1.RebalanceResponse;
 import proglog.named.v1.RebalanceResponse.Move;
 import proglog.security.Authorizer;
-import proglog.security.LogText;
 
 /// The service `named.v1.Balancer`, which takes the steps that [Rebalance] and [Cancellation]
 /// decide. Thread-safe.
@@ -164,7 +164,7 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
             } else if (request.getStep() == Step.STEP_PLAN) {
                 throw new IllegalArgumentException(
                         "the cluster has no node '%s', and no replica on it; the nodes are %s"
-                                .formatted(LogText.of(name), String.join(", ", nodes)));
+                                .formatted(VisibleText.brief(name), String.join(", ", nodes)));
             }
         }
         return named;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.VisibleText;
 import proglog.grpc.Reasons;
 import proglog.logs.v1.ListGroupsRequest;
 import proglog.logs.v1.ListGroupsResponse;
@@ -15,7 +16,6 @@ import proglog.named.v1.GroupQuery;
 import proglog.named.v1.LiveGroup;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodesGrpc;
-import proglog.security.LogText;
 
 /// Reads the consumer groups from their coordinator, and keeps what one caller may see.
 record GroupListing(Routes routes, Permissions caller) {
@@ -79,7 +79,7 @@ record GroupListing(Routes routes, Permissions caller) {
             throw Status.PERMISSION_DENIED
                     .withDescription(
                             "the ACL grants neither consume nor manage on "
-                                    + LogText.of(Need.SEE_GROUP.object(name)))
+                                    + VisibleText.brief(Need.SEE_GROUP.object(name)))
                     .asRuntimeException();
         }
     }

@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.VisibleText;
 import proglog.loadbalance.FanOut;
 import proglog.named.v1.TransactionState;
-import proglog.security.LogText;
 
 /// Deletes idle transactional ids. Thread-safe.
 ///
@@ -60,7 +60,7 @@ record IdleIds(
     private static void logExpiry(TransactionState expired) {
         logger.info(
                 "the transactional id '{}' has expired; its last use was at {}",
-                LogText.of(expired.getId()),
+                VisibleText.brief(expired.getId()),
                 TimeText.of(Instant.ofEpochMilli(expired.getMillis())));
     }
 

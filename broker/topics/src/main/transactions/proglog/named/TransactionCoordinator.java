@@ -24,6 +24,7 @@ import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
+import proglog.VisibleText;
 import proglog.consensus.Consensus;
 import proglog.consensus.Leadership;
 import proglog.grpc.RejectedException;
@@ -33,7 +34,6 @@ import proglog.named.v1.JoinRequest;
 import proglog.named.v1.Marker;
 import proglog.named.v1.ProducerEpoch;
 import proglog.named.v1.TransactionState;
-import proglog.security.LogText;
 import proglog.storage.ExpiryClock;
 
 /// Applies the rules of [Transaction] on the leader of `kafka:groups`. Thread-safe; one thread
@@ -345,7 +345,7 @@ final class TransactionCoordinator {
         if (after.getNumber() == overdue.getNumber() && after.getIsForced()) {
             logger.info(
                     "a transaction of '{}' is aborted after its timeout of {} ms",
-                    LogText.of(overdue.getId()),
+                    VisibleText.brief(overdue.getId()),
                     overdue.getTimeoutMillis());
         }
     }

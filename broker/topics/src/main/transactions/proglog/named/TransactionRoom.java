@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
+import proglog.VisibleText;
 import proglog.named.Holdings.Claim;
 import proglog.named.v1.TransactionState;
-import proglog.security.LogText;
 
 /// Shares the coordinator's memory among the principals of transactional ids. Thread-safe.
 ///
@@ -94,9 +94,9 @@ final class TransactionRoom {
         logger.info(
                 "evicted {} idle transactional ids such as '{}', because {} holds the most",
                 ids.size(),
-                LogText.of(ids.getFirst().getId()),
+                VisibleText.brief(ids.getFirst().getId()),
                 principal.isEmpty()
                         ? "what earlier versions have stored"
-                        : "the principal '%s'".formatted(LogText.of(principal)));
+                        : "the principal '%s'".formatted(VisibleText.brief(principal)));
     }
 }

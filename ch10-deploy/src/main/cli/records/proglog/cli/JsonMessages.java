@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import proglog.Bytes;
+import proglog.VisibleText;
 import proglog.loadbalance.Message;
-import proglog.security.LogText;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
@@ -135,7 +135,8 @@ final class JsonMessages {
             }
             String reason = malformed.getOriginalMessage().split(" \\(|:", 2)[0];
             throw new IllegalArgumentException(
-                    "invalid JSON (%s); %s".formatted(LogText.of(reason), advice), malformed);
+                    "invalid JSON (%s); %s".formatted(VisibleText.brief(reason), advice),
+                    malformed);
         }
     }
 
@@ -148,7 +149,8 @@ final class JsonMessages {
             if (!known.contains(field)) {
                 throw new IllegalArgumentException(
                         "%s has no field \"%s\"; consume -J prints the fields %s"
-                                .formatted(what, LogText.of(field), String.join(", ", known)));
+                                .formatted(
+                                        what, VisibleText.brief(field), String.join(", ", known)));
             }
         }
     }

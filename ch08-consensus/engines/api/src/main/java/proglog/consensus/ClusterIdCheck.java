@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.security.LogText;
+import proglog.VisibleText;
 
 /// Rejects all calls from nodes of other clusters. Thread-safe.
 final class ClusterIdCheck implements ServerInterceptor {
@@ -40,7 +40,8 @@ final class ClusterIdCheck implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         String reason =
-                "the call is for cluster '%s', this is '%s'".formatted(LogText.of(id), clusterId);
+                "the call is for cluster '%s', this is '%s'"
+                        .formatted(VisibleText.brief(id), clusterId);
         logOnce("rejected %s: %s".formatted(caller(call), reason));
         Metadata trailers = new Metadata();
         trailers.put(KEY, clusterId); // tells the caller that no service has rejected the call

@@ -30,16 +30,16 @@ import proglog.grpc.StatusLine;
         sortOptions = false,
         description = {
             "Compares three Proglog nodes ('ours') with three nodes of Kafka. The systems take"
-                + " turns with the same workloads, in one run, on this machine and one disk.",
+                    + " turns with the same workloads, in one run, on this machine and one disk.",
             "",
             "Each system runs as three processes on loopback with three replicas, and an append"
                 + " counts when a majority has it. One client of the system's own library uses one"
-                + " log or partition. All systems use mutual TLS. With --plain only Proglog"
-                + " does, which favours the other systems.",
+                + " log or partition. All systems use mutual TLS. With --plain only Proglog does,"
+                + " which favours the other systems.",
             "",
             "Kafka runs twice: with its defaults, and configured to fsync before it"
-                + " acknowledges, as Proglog always does. The report says what each system"
-                + " syncs and, if strace is on PATH, how often.",
+                    + " acknowledges, as Proglog always does. The report says what each system"
+                    + " syncs and, if strace is on PATH, how often.",
             "",
             "ours-kafka is three more Proglog nodes, which Kafka's client uses in the same way as"
                 + " kafka-sync. The systems ours-kafka, kafka-sync and kafka also run the workloads"
@@ -52,7 +52,7 @@ import proglog.grpc.StatusLine;
                 + " used more than a tenth of the machine's CPU time.",
             "",
             "Maven downloads Kafka into target/compare. A system that is not available is"
-                + " skipped, and the report says why.",
+                    + " skipped, and the report says why.",
             ""
         },
         footer = {
@@ -134,9 +134,8 @@ public final class CompareBench implements Callable<Integer> {
             names = "--hold",
             paramLabel = "SECONDS",
             description =
-                    "After each workload, keep each system under it for this long, and"
-                        + " print the process ids of its nodes (default: 3 with --profiler, else"
-                        + " 0).")
+                    "After each workload, keep each system under it for this long, and print the"
+                        + " process ids of its nodes (default: 3 with --profiler, else 0).")
     private Optional<Integer> hold = Optional.empty();
 
     @Option(
