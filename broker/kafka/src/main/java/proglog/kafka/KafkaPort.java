@@ -263,6 +263,12 @@ public final class KafkaPort implements AutoCloseable {
         return logins.map(Logins::failures).orElse(0L);
     }
 
+    /// The address of the first listener, with the actual port if 0 was requested. The test kit
+    /// calls this by reflection.
+    public InetSocketAddress address() {
+        return listeners.all().getFirst().bind();
+    }
+
     /// Closes all connections; clients retry the requests that got no response. Closing again does
     /// nothing.
     @Override
