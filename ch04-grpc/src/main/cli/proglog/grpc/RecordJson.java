@@ -30,7 +30,7 @@ public final class RecordJson {
     }
 
     /// With the value as `text`, or as `base64` if it is not text, the `key`, or `keyBase64`, and
-    /// the `headers`.
+    /// the `headers`; for a topic's record, also with its `partition`.
     static Bytes readable(ShownRecord shown, OptionalInt partition) {
         return Bytes.utf8(
                 start(shown, partition, false)
@@ -40,11 +40,6 @@ public final class RecordJson {
 
     /// The same in pieces, each made when it is asked for: escaped, a value may be six times as
     /// large.
-    public static Iterable<Bytes> readablePieces(ShownRecord shown) {
-        return readablePieces(shown, OptionalInt.empty());
-    }
-
-    /// The same with the `partition` of a topic's record.
     public static Iterable<Bytes> readablePieces(ShownRecord shown, OptionalInt partition) {
         Bytes value = shown.record().value();
         if (value.length() <= PIECE_BYTES) {

@@ -36,10 +36,6 @@ final class RecordPrinter {
         this((record, printer) -> printer.line(format, record), out);
     }
 
-    void print(ShownRecord record) throws IOException {
-        print(record, OptionalInt.empty());
-    }
-
     void print(ShownRecord record, OptionalInt itsPartition) throws IOException {
         partition = itsPartition;
         layout.print(record, this);

@@ -22,7 +22,7 @@ final class RecordJsonTest {
         ShownRecord record = ShownRecord.of(new LogRecord(7, Instant.EPOCH, value));
 
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
-        for (Bytes piece : RecordJson.readablePieces(record)) {
+        for (Bytes piece : RecordJson.readablePieces(record, OptionalInt.empty())) {
             assertThat(piece.length()).isLessThan(300_000);
             joined.writeBytes(piece.toByteArray());
         }

@@ -28,9 +28,9 @@ final class RecordPrinterTest {
     void printsAValueALine() throws IOException {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.raw, out);
 
-        printer.print(ShownRecord.of(record("one")));
-        printer.print(ShownRecord.of(record("")));
-        printer.print(ShownRecord.of(record("three")));
+        print(printer, record("one"));
+        print(printer, record(""));
+        print(printer, record("three"));
         printer.flush();
 
         assertThat(out).hasToString("one\n\nthree\n");
@@ -40,7 +40,7 @@ final class RecordPrinterTest {
     void printsTheOffsetAndTheTimeAsJson() throws IOException {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.json, out);
 
-        printer.print(ShownRecord.of(record("ä")));
+        print(printer, record("ä"));
         printer.flush();
 
         assertThat(out)
@@ -66,8 +66,7 @@ final class RecordPrinterTest {
 
     private String readable(Bytes value) throws IOException {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.readable, out);
-        printer.print(
-                ShownRecord.of(new LogRecord(7, Instant.parse("2026-11-20T08:00:00Z"), value)));
+        print(printer, new LogRecord(7, Instant.parse("2026-11-20T08:00:00Z"), value));
         printer.flush();
         return out.toString(StandardCharsets.UTF_8);
     }
@@ -81,7 +80,7 @@ final class RecordPrinterTest {
     void printsWhatATemplateSays(String template, String printed) throws IOException {
         RecordPrinter printer = new RecordPrinter(RecordTemplate.parse(template), out);
 
-        printer.print(ShownRecord.of(record("ä")));
+        print(printer, record("ä"));
         printer.flush();
 
         assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo(printed);
@@ -120,15 +119,14 @@ final class RecordPrinterTest {
         printer.flush();
 
         assertThat(out).hasToString("3");
-        assertThatThrownBy(() -> printer.print(ShownRecord.of(record("v"))))
-                .hasMessageContaining("needs --topic");
+        assertThatThrownBy(() -> print(printer, record("v"))).hasMessageContaining("needs --topic");
     }
 
     @Test
     void printsNothingBeforeThereIsEnough() throws IOException {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.raw, out);
 
-        printer.print(ShownRecord.of(record("a")));
+        print(printer, record("a"));
 
         assertThat(out.size()).isZero();
     }
@@ -139,9 +137,9 @@ final class RecordPrinterTest {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.raw, out);
         String value = "x".repeat(length);
 
-        printer.print(ShownRecord.of(record("before")));
-        printer.print(ShownRecord.of(record(value)));
-        printer.print(ShownRecord.of(record("after")));
+        print(printer, record("before"));
+        print(printer, record(value));
+        print(printer, record("after"));
         printer.flush();
 
         assertThat(out.toString(StandardCharsets.UTF_8))
@@ -153,13 +151,17 @@ final class RecordPrinterTest {
         RecordPrinter printer = new RecordPrinter(ConsumeOptions.Format.raw, out);
         String value = "x".repeat(BUFFER - 8); // after "before\n" there is room for it alone
 
-        printer.print(ShownRecord.of(record("before")));
-        printer.print(ShownRecord.of(record(value)));
-        printer.print(ShownRecord.of(record("after")));
+        print(printer, record("before"));
+        print(printer, record(value));
+        print(printer, record("after"));
         printer.flush();
 
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .isEqualTo("before\n" + value + "\nafter\n");
+    }
+
+    private static void print(RecordPrinter printer, LogRecord record) throws IOException {
+        printer.print(ShownRecord.of(record), OptionalInt.empty());
     }
 
     private static LogRecord record(String value) {
