@@ -30,6 +30,16 @@ final class LastReleaseNamesTest {
     private static final List<String> MANUAL =
             List.of("README.md", "docs/{tutorial,guides,explanations,reference}/*.md");
 
+    // The manual calls their methods without naming the types.
+    private static final Set<String> RETURNED =
+            Set.of(
+                    "Topic",
+                    "Logs",
+                    "Requests",
+                    "MessageProducer",
+                    "MessageConsumer",
+                    "StoredMessage");
+
     private static LastRelease release;
 
     @BeforeAll
@@ -45,7 +55,8 @@ final class LastReleaseNamesTest {
         assertThat(classes).isDirectoryRecursivelyContaining("glob:**.class");
     }
 
-    // The manual also names types and methods that no example uses.
+    // The manual also names types and methods that no example uses. A page does not say to which
+    // type a method belongs, so the method counts for each of these types that has it.
     @Test
     void theTypesOfTheManualHaveTheirPackagesAndMethods() throws IOException {
         String manual = manual();
@@ -56,7 +67,8 @@ final class LastReleaseNamesTest {
 
         for (Path file : release.files(List.of("ch*/**src/main/**.java"))) {
             String name = file.getFileName().toString().replace(".java", "");
-            String source = types.contains(name) ? Files.readString(file) : "";
+            String source =
+                    types.contains(name) || RETURNED.contains(name) ? Files.readString(file) : "";
             if (source.contains("\npublic ")) {
                 String type = found("(?m)^package (.+);", source).iterator().next() + "." + name;
                 shown.add(type);

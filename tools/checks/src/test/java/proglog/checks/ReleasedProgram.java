@@ -85,7 +85,9 @@ record ReleasedProgram(String name, String module, List<String> built, List<Stri
         String classPath = String.join(File.pathSeparator, entries);
 
         List<String> words = new ArrayList<>(List.of("-d", classes.toString(), "-cp", classPath));
-        release.files(sources).forEach(source -> words.add(source.toString()));
+        release.files(sources).stream()
+                .filter(source -> !source.endsWith("package-info.java")) // the tests repeat it
+                .forEach(source -> words.add(source.toString()));
         StringWriter errors = new StringWriter();
         PrintWriter out = new PrintWriter(errors);
         int exitCode =
