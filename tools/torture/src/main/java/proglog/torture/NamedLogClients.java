@@ -58,6 +58,11 @@ final class NamedLogClients {
 
     /// Starts the clients, and waits until all logs exist.
     void start(ClientThreads clients) throws IOException, InterruptedException {
+        startWriters(clients);
+        startOtherTopics(clients);
+    }
+
+    private void startWriters(ClientThreads clients) throws IOException, InterruptedException {
         List<String> names = IntStream.range(0, settings.logs()).mapToObj(i -> "log-" + i).toList();
         if (names.isEmpty()) {
             return;
@@ -85,9 +90,7 @@ final class NamedLogClients {
         startedAt = context.history().now();
     }
 
-    /// Adds the [CompactedTopic], the transactions and the [IdlePartitions], which need all nodes
-    /// upgraded.
-    void startAfterUpgrade(ClientThreads clients) throws IOException, InterruptedException {
+    private void startOtherTopics(ClientThreads clients) throws IOException, InterruptedException {
         if (!writers.isEmpty()) {
             new CompactedTopic(cluster, operator, context, violations)
                     .start(clients, 250 + 4 * settings.timing().pause().toMillis());
@@ -162,7 +165,6 @@ final class NamedLogClients {
         }
     }
 
-    // As after an upgrade: the new model, then lines that an earlier version would refuse.
     private void grantRights(String name) throws IOException, InterruptedException {
         Files.write(cluster.accessList().resolve("model.conf"), supplied("model.conf"));
         String rights =
@@ -202,7 +204,7 @@ final class NamedLogClients {
     /// Waits until Kafka's group and a transaction have committed, if they run, so that a backup
     /// has them to compare.
     void awaitCommit() throws InterruptedException {
-        if (settings.hasTransactions() && settings.former().isEmpty()) {
+        if (settings.hasTransactions()) {
             var _ =
                     context.patience()
                             .await(() ->

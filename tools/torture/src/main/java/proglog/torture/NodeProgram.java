@@ -38,12 +38,6 @@ record NodeProgram(List<Path> classPath, List<String> java, List<String> options
         return name.startsWith("ch0") ? 1 : 2;
     }
 
-    /// Whether it has the jar of the Kafka port, and so named logs, too.
-    boolean hasKafka() {
-        return classPath.stream()
-                .anyMatch(place -> String.valueOf(place.getFileName()).startsWith("ch10-kafka"));
-    }
-
     /// The main class, from the class path of this process.
     static NodeProgram of(String main) {
         String[] places = System.getProperty("java.class.path").split(File.pathSeparator);

@@ -95,9 +95,8 @@ record NodeStarter(TortureSettings settings, Path certificates, List<String> hos
         }
         command.addAll(common(node));
         command.addAll(membership(node, mode));
-        boolean hasLogs =
-                settings.logs() > 0 && (program.equals(settings.program()) || program.hasKafka());
-        if (mode == Mode.JOIN_TEMPORARILY && settings.logs() > 0) {
+        boolean hasLogs = settings.logs() > 0;
+        if (mode == Mode.JOIN_TEMPORARILY && hasLogs) {
             command.add("--max-log-copies=0"); // it leaves without a move
         } else if (hasLogs) {
             command.add("--max-log-copies=" + settings.partitionBudget().replicaLimit());

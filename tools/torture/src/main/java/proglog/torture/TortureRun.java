@@ -137,10 +137,7 @@ final class TortureRun {
         var disks = new DiskWatch(cluster.voters(), settings.budget(), context, violations);
         var backups = new BackupClient(cluster, credentials, settings, context, violations);
         clients.add("disks", disks::run);
-        boolean hasLogsAtOnce = settings.former().map(NodeProgram::hasKafka).orElse(true);
-        if (hasLogsAtOnce) {
-            named.start(clients);
-        }
+        named.start(clients);
         if (settings.isJRaft()) {
             clients.add(
                     "backups",
@@ -149,13 +146,7 @@ final class TortureRun {
                         backups.run(named::transactions);
                     });
         }
-        boolean goesOn = true;
-        if (settings.former().isPresent()) {
-            goesOn = upgrade(clients, hasLogsAtOnce);
-        } else {
-            named.startAfterUpgrade(clients);
-        }
-        goesOn = goesOn && injectFaults(clients);
+        boolean goesOn = (settings.former().isEmpty() || upgrade()) && injectFaults(clients);
         if (goesOn && settings.isJRaft() && !backups.awaitBackup()) {
             violations.add("a healthy cluster can be backed up", "no backup in the whole run");
         }
@@ -186,19 +177,9 @@ final class TortureRun {
         }
     }
 
-    // Transactions begin only after the last node is upgraded, so they get a restart of their own.
-    private boolean upgrade(ClientThreads clients, boolean hasLogs)
-            throws IOException, InterruptedException {
-        EpisodePlan restart = EpisodePlan.upgrade(settings.timing().longest());
+    private boolean upgrade() throws IOException, InterruptedException {
         try (var _ = BrokerIdWatch.start(cluster, context.figures(), violations)) {
-            if (!run(schedule.next(restart))) {
-                return false;
-            }
-            if (!hasLogs) {
-                named.start(clients);
-            }
-            named.startAfterUpgrade(clients);
-            return !settings.hasTransactions() || run(schedule.next(restart));
+            return run(schedule.next(EpisodePlan.upgrade(settings.timing().longest())));
         }
     }
 
