@@ -96,14 +96,9 @@ final class FailureDetails {
                                     : new OutcomeUnknownException(message));
             case LOG_CORRUPT -> Optional.of(new CorruptLogException(message));
             case LOG_REPLACED ->
-                    Optional.of(new LogReplacedException(message, isDeleted(metadata, message)));
+                    Optional.of(new LogReplacedException(message, metadata.containsKey("deleted")));
             default -> Optional.empty();
         };
-    }
-
-    // A server of an earlier version says it only in the message.
-    private static boolean isDeleted(Map<String, String> metadata, String message) {
-        return metadata.containsKey("deleted") || message.endsWith("was deleted");
     }
 
     private static Optional<CommitLogException> outOfRange(Map<String, String> found) {

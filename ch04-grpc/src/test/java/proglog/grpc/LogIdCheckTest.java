@@ -90,16 +90,14 @@ final class LogIdCheckTest {
         assertThat(stream.answers()).hasSize(responses);
     }
 
-    // A server of an earlier version says it only in the message.
-    @ParameterizedTest
-    @CsvSource({"it is gone, deleted", "the log was deleted, other"})
-    void aClientLearnsThatItsLogWasDeleted(String message, String key) {
+    @Test
+    void aClientLearnsThatItsLogWasDeleted() {
         StatusRuntimeException sent =
                 DetailedStatus.status(
                         Status.Code.FAILED_PRECONDITION,
                         FailureDetails.LOG_REPLACED,
-                        message,
-                        Map.of(key, "true"));
+                        "it is gone",
+                        Map.of("deleted", "true"));
 
         assertThat(((LogReplacedException) Failures.of(sent)).isDeleted()).isTrue();
     }

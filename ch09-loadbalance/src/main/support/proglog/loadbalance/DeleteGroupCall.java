@@ -22,12 +22,6 @@ record DeleteGroupCall(LogCalls calls, Channel channel) {
                             });
         } catch (IllegalArgumentException | IllegalStateException rejected) {
             Status.Code code = Status.fromThrowable(rejected).getCode();
-            if (code == Status.Code.UNIMPLEMENTED) {
-                throw new IllegalStateException(
-                        "the server runs an earlier version, which cannot delete groups or their"
-                                + " offsets: upgrade all nodes, or use kafka-consumer-groups",
-                        rejected);
-            }
             // A retry does not find the group that an earlier attempt has deleted.
             if (code != Status.Code.NOT_FOUND
                     || attempts.get() == 1

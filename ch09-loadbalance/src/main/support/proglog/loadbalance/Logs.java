@@ -104,7 +104,7 @@ public final class Logs {
                                 calls.change(
                                         to(name, 0), LogsGrpc.getCreateLogMethod(), () -> request));
         try {
-            return open(settings.isEmpty() ? log : requireSettings(log));
+            return open(log);
         } catch (NotPermittedException mayOnlyCreate) { // the use of the log reports that
             return open(log, GetServersResponse.getDefaultInstance());
         } catch (LogReplacedException rejected) {
@@ -113,15 +113,6 @@ public final class Logs {
             throw new OutcomeUnknownException(
                     "'%s' is created, but: %s".formatted(name, lost.getMessage()), lost);
         }
-    }
-
-    private static LogInfo requireSettings(LogInfo log) {
-        if (!log.getKnowsSettings()) {
-            throw new IllegalStateException(
-                    "'%s' exists, but a server of an earlier version has ignored the settings: upgrade all nodes, then configure the log"
-                            .formatted(log.getName()));
-        }
-        return log;
     }
 
     /// The log `name`, which is created if there is none.
@@ -223,13 +214,12 @@ public final class Logs {
                         .putAllSettings(settings)
                         .addAllDeletedSettings(deleted)
                         .build();
-        LogInfo log = calls.change(to(name, 0), LogsGrpc.getConfigureLogMethod(), () -> request);
-        return settings.isEmpty() && deleted.isEmpty() ? log : requireSettings(log);
+        return calls.change(to(name, 0), LogsGrpc.getConfigureLogMethod(), () -> request);
     }
 
     /// Deletes the log with its records and positions. Rejects the internal log `kafka:groups`.
     public void delete(String name) {
-        if (name.equals(GROUPS)) { // a server of an earlier version would delete it
+        if (name.equals(GROUPS)) {
             throw new IllegalArgumentException(
                     "'%1$s' is internal: it holds the committed offsets of all consumer groups. Delete single groups with proglog groups; if the partition is lost: %2$s"
                             .formatted(

@@ -39,8 +39,7 @@ final class NamedChannel extends ManagedChannel {
                         ? LogCalls.namingCommitted(places.name(), places.id())
                         : LogCalls.naming(places.name(), places.id());
         naming.put(ENVELOPES, String.valueOf(hasEnvelopes));
-        ClientCall<Q, A> call = new NamedCall<>(places, naming, method, options);
-        return isCommitted ? new CommittedCall<>(call) : call;
+        return new NamedCall<>(places, naming, method, options);
     }
 
     @Override

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,8 +38,7 @@ import proglog.v1.GetServersResponse;
 
 /// The requests with which a client manages named logs. The test is the server.
 final class LogsTest {
-    private static final LogInfo OLD = LogInfo.newBuilder().setName("orders").setId(9).build();
-    private static final LogInfo ORDERS = OLD.toBuilder().setKnowsSettings(true).build();
+    private static final LogInfo ORDERS = LogInfo.newBuilder().setName("orders").setId(9).build();
     private static final GetServersResponse SERVERS = GetServersResponse.getDefaultInstance();
     private static final Retention KEPT = Retention.newBuilder().setBytes(5).build();
     private static final Map<String, String> COMPACT = Map.of("cleanup.policy", "compact");
@@ -89,16 +87,14 @@ final class LogsTest {
         assertThat(request.getSettingsMap()).isEqualTo(COMPACT);
         assertThat(created.name()).isEqualTo("orders");
         assertThat(created.id()).isEqualTo(9);
-        assertThat(responding(OLD, SERVERS).createIfAbsent("orders")).isSameAs(created);
-        assertThat(responding(Status.ALREADY_EXISTS, OLD, SERVERS).createIfAbsent("orders"))
+        assertThat(responding(ORDERS, SERVERS).createIfAbsent("orders")).isSameAs(created);
+        assertThat(responding(Status.ALREADY_EXISTS, ORDERS, SERVERS).createIfAbsent("orders"))
                 .isSameAs(created);
     }
 
     @Test
     void saysWhyACreationHasFailed() {
         assertThatThrownBy(() -> logs.create("orders", KEPT, 0)).hasMessageContaining("1 or more");
-        assertThatThrownBy(() -> responding(OLD).create("orders", KEPT, 1, COMPACT))
-                .hasMessageContaining("has ignored the settings");
         assertThatThrownBy(() -> responding(Status.RESOURCE_EXHAUSTED).createIfAbsent("orders"))
                 .hasMessage("RESOURCE_EXHAUSTED");
         var none = ListLogsResponse.getDefaultInstance();
@@ -109,12 +105,10 @@ final class LogsTest {
     }
 
     @Test
-    void noticesAServerThatIgnoresSettings() {
-        assertThat(responding(OLD).configure("orders", KEPT)).isEqualTo(OLD);
+    void configuresALog() {
+        assertThat(responding(ORDERS).configure("orders", KEPT)).isEqualTo(ORDERS);
         assertThat(request(ConfigureLogRequest.class).getRetention()).isEqualTo(KEPT);
         assertThat(responding(ORDERS).configure("orders", COMPACT)).isEqualTo(ORDERS);
-        assertThatThrownBy(() -> responding(OLD).configure("orders", KEPT, Map.of(), Set.of("a")))
-                .hasMessageContaining("has ignored the settings");
     }
 
     @Test
@@ -184,8 +178,6 @@ final class LogsTest {
                         responding(Status.UNAVAILABLE, Status.NOT_FOUND)
                                 .deleteGroupOffsets("billing", List.of("orders")))
                 .hasMessage("NOT_FOUND");
-        assertThatThrownBy(() -> responding(Status.UNIMPLEMENTED).deleteGroup("billing"))
-                .hasMessageContaining("cannot delete groups");
         assertThatThrownBy(() -> logs.deleteGroupOffsets("billing", List.of()))
                 .hasMessageStartingWith("name the logs");
     }

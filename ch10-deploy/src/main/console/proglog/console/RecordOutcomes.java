@@ -1,7 +1,6 @@
 package proglog.console;
 
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -66,9 +65,7 @@ record RecordOutcomes(Optional<Supplier<Channel>> replica) {
                                     .withDeadlineAfter(TIMEOUT)
                                     .getOutcomes(request))
                     .or(() -> none);
-        } catch (StatusRuntimeException failure) { // an earlier version has no transactions
-            return none.filter(_ -> failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED);
-        } catch (LogUnavailableException _) {
+        } catch (StatusRuntimeException | LogUnavailableException _) {
             return Optional.empty();
         }
     }

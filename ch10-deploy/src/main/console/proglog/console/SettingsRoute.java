@@ -1,6 +1,5 @@
 package proglog.console;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
@@ -41,11 +40,8 @@ record SettingsRoute(
     private Response ask(ClusterNode node) {
         try {
             return ConsoleJson.response(new Settings(node.name(), peers.apply(node)));
-        } catch (StatusRuntimeException failure) {
-            return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                    ? Response.error(
-                            501, node.name() + " runs a version that does not report its settings")
-                    : Response.error(503, node.name() + " does not respond");
+        } catch (StatusRuntimeException _) {
+            return Response.error(503, node.name() + " does not respond");
         }
     }
 }

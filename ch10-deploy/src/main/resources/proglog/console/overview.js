@@ -199,7 +199,7 @@ export function overview({ root, signal }) {
     const none = data?.areSupported === false ? 'Only a cluster with the engine jraft has topics.' : NO_TOPICS;
     const own = cluster.isLost ? [] : [{ ...defaultLog(behind), rate: defaultRate }];
     fillTopics([...busiest, ...own], !data ? failure : data.topics.length ? '' : none);
-    const { lacking = [], lackingCount = 0, nodes } = data?.replicas ?? {}; // absent on a node of an earlier version
+    const { lacking = [], lackingCount = 0, nodes } = data?.replicas ?? {};
     const more = lackingCount > lacking.length ? `and ${whole.format(lackingCount - lacking.length)} more` : '';
     fillLacking(lacking, !nodes ? failure : lackingCount ? more : isDoubtful() ? 'It is not known whether a partition lacks a replica.' : 'No partition lacks a replica.');
     const share = (name) => (nodes ? (nodes[name] ?? { replicas: 0, leaders: 0 }) : { replicas: -1, leaders: -1 });
@@ -213,9 +213,9 @@ export function overview({ root, signal }) {
     return badges.filter(Boolean).flatMap((mark) => [' ', mark]);
   }
 
-  /** The card appears with the first such listener. A node of an earlier version names none. @returns {void} */
+  /** The card appears with the first such listener. @returns {void} */
   function drawListeners() {
-    const all = notes.flatMap(({ node, unencryptedListeners = [] }) => unencryptedListeners.map((listener) => ({ node, listener })));
+    const all = notes.flatMap(({ node, unencryptedListeners }) => unencryptedListeners.map((listener) => ({ node, listener })));
     if (all.length) fillListeners ??= panel(panels, 'unencrypted', 'Kafka listeners without encryption', make('a'), LISTENER_COLUMNS);
     fillListeners?.(all, all.length ? '' : (notesResult.failure ?? 'All listeners have TLS.'));
   }
@@ -270,7 +270,7 @@ export function overview({ root, signal }) {
   /** @param {Result} result */
   function showNotes(result) {
     notesResult = result;
-    notes = result.data?.nodes ?? []; // a node of an earlier version has none
+    notes = result.data?.nodes ?? [];
     warned = Object.entries(result.data?.warnings ?? {}).flatMap(([name, own]) => Object.entries(own).map(([kind, words]) => ({ name, kind, words })));
     draw();
   }

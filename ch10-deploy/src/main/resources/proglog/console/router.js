@@ -34,7 +34,7 @@ function show(event) {
   current.abort();
   current = new AbortController();
   const { path, query } = wanted();
-  const section = path[0] === '' && query.has('log') ? 'nodes' : path[0]; // bookmarks of earlier versions have #/?log=
+  const section = path[0];
   const root = box('view');
   $('nodes-view').hidden = section !== 'nodes';
   $('view').hidden = section === 'nodes';

@@ -502,7 +502,7 @@ final class NamedLogsTest {
         root.logs().create("payments");
         try (Browser browser = Browser.start()) {
             browser.become(1280, 1100, false);
-            browser.open(request("http", "c", "/console").build().uri() + "#/?log=payments");
+            browser.open(request("http", "c", "/console").build().uri() + "#/nodes?log=payments");
             browser.await("the logs", () -> browser.texts("#logs button").contains("orders"));
 
             browser.run("document.querySelector('[data-log=orders]').click()");

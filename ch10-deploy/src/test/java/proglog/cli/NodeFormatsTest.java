@@ -33,11 +33,10 @@ final class NodeFormatsTest {
     }
 
     @Test
-    void isAnUpperBoundForAnEarlierVersion() {
-        NodeMetrics earlier = NodeMetrics.parse("proglog_logs_copies 0.0");
+    void isUnknownBeforeANodeReportsIt() {
+        NodeMetrics none = NodeMetrics.parse("proglog_logs_copies 0.0");
 
-        assertThat(earlier.hasTopics()).isTrue();
-        assertThat(new NodeFormats(earlier.formats()).line())
-                .startsWith("format 3 or lower; the nodes that responded");
+        assertThat(new NodeFormats(none.formats()).line())
+                .isEqualTo("no node has reported its format");
     }
 }

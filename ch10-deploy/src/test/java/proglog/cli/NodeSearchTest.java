@@ -75,16 +75,6 @@ final class NodeSearchTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS) // it hides command lines
-    void knowsANodeOfFormat7WhateverItsStartTime() throws IOException {
-        Process process = own(serving(node.settings()));
-        Files.writeString(node.pidFile(), process.pid() + " 1000\n");
-
-        assertThat(NodeSearch.processOf(node)).contains(process.toHandle());
-        assertStoppedAndDeleted(process);
-    }
-
-    @Test
     @DisabledOnOs(OS.WINDOWS)
     void stopsAStartingNodeThatHasNeitherALockNorAPidFile() throws IOException {
         assertStoppedAndDeleted(own(serving(node.settings())));

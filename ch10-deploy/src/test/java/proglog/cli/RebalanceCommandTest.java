@@ -199,14 +199,6 @@ final class RebalanceCommandTest {
         assertThat(requests).isEmpty();
     }
 
-    @Test
-    void asksForAnUpgradeOfAnEarlierVersion() {
-        node.failures.put("Rebalance ", Status.UNIMPLEMENTED);
-
-        assertThat(node.rows(1, "rebalance"))
-                .containsExactly("proglog: the server cannot rebalance: upgrade all nodes first");
-    }
-
     @ParameterizedTest
     @CsvSource({"--rate, 0", "--rate, fast", "--parallel, 0"})
     void rejectsALimitThatAllowsNoMove(String option, String value) {

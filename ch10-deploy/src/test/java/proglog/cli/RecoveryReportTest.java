@@ -11,8 +11,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import proglog.OutcomeUnknownException;
 import proglog.loadbalance.Proglog;
 
@@ -53,10 +51,12 @@ final class RecoveryReportTest {
         assertThat(report("t").getLast()).startsWith("the consumers cannot be listed");
     }
 
-    @ParameterizedTest
-    @CsvSource({"t, that node runs an earlier version", "kafka:groups, each group resumes at"})
-    void saysHowToCheckTheGroupsIfItCannotListThem(String log, String beginning) {
-        assertThat(report(log)).singleElement().asString().startsWith(beginning);
+    @Test
+    void saysHowToCheckTheGroupsAfterTheirOwnPartition() {
+        assertThat(report("kafka:groups"))
+                .singleElement()
+                .asString()
+                .startsWith("each group resumes at");
     }
 
     @Test

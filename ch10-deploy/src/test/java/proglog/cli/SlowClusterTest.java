@@ -71,14 +71,6 @@ final class SlowClusterTest {
     }
 
     @Test
-    void aServerOfAnEarlierVersionDeletesNoGroup() {
-        TestCli.Result result = cli.run("groups", "billing", "--delete", "--yes");
-
-        assertThat(result.printed()).contains("earlier version, which cannot delete groups");
-        assertThat(result.exitCode()).isOne();
-    }
-
-    @Test
     void aCreationShowsItsProgress() {
         assertThat(noticeWith(cli, "topic create orders --partitions 2", "have a leader"))
                 .containsPattern(

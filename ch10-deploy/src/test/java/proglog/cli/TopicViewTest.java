@@ -28,6 +28,7 @@ final class TopicViewTest {
                             .addCopies(replica("c", ROLE_JOINING))
                             .build(),
                     LogInfo.newBuilder()
+                            .setMissing(1)
                             .addCopies(replica("d", ROLE_VOTER).setProblem("the node is down"))
                             .build());
 

@@ -14,8 +14,7 @@ import proglog.http.Response;
 
 final class SettingsRouteTest {
 
-    private static final List<ClusterNode> NODES =
-            List.of(node("a"), node("b"), node("old"), node("gone"));
+    private static final List<ClusterNode> NODES = List.of(node("a"), node("b"), node("gone"));
 
     private final SettingsRoute route =
             new SettingsRoute("a", port("1"), () -> NODES, SettingsRouteTest::ask);
@@ -31,7 +30,6 @@ final class SettingsRouteTest {
     private static List<SettingView> ask(ClusterNode node) {
         return switch (node.name()) {
             case "b" -> port("2");
-            case "old" -> throw Status.UNIMPLEMENTED.asRuntimeException();
             default -> throw Status.UNAVAILABLE.asRuntimeException();
         };
     }
@@ -43,7 +41,6 @@ final class SettingsRouteTest {
                     """
                     a,    200, `"value":"1","origin":"--rpc-port"`
                     b,    200, `"node":"b","settings":[{"name":"rpc-port","value":"2"`
-                    old,  501, old runs a version that does not report its settings
                     gone, 503, gone does not respond
                     c,    404, the cluster has no such node
                     """)

@@ -1,6 +1,5 @@
 package proglog.cli;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,7 +11,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import proglog.CommitLogException;
-import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.StandardOutput;
 import proglog.agent.ByteSize;
@@ -161,10 +159,7 @@ final class RebalanceCommand extends ClientCommand {
         }
         RebalanceCancellation done =
                 new RebalanceCancellation(
-                        call(
-                                cluster,
-                                "cancel a rebalance",
-                                stub -> stub.cancel(CancelRequest.getDefaultInstance())));
+                        call(cluster, stub -> stub.cancel(CancelRequest.getDefaultInstance())));
         done.await(cluster.cluster().logs(), timeout);
         if (isJson()) {
             out().println(done.json(address));
@@ -226,21 +221,16 @@ final class RebalanceCommand extends ClientCommand {
     }
 
     private RebalanceResponse step(ClusterConnection cluster, RebalanceRequest.Builder request) {
-        return call(cluster, "rebalance", stub -> stub.rebalance(request.build()));
+        return call(cluster, stub -> stub.rebalance(request.build()));
     }
 
     private <T> T call(
-            ClusterConnection cluster,
-            String what,
-            Function<BalancerGrpc.BalancerBlockingStub, T> call) {
+            ClusterConnection cluster, Function<BalancerGrpc.BalancerBlockingStub, T> call) {
         try {
             return call.apply(
                     BalancerGrpc.newBlockingStub(channel(cluster)).withDeadlineAfter(CALL));
         } catch (StatusRuntimeException failure) {
-            throw failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                    ? new LogUnavailableException(
-                            "the server cannot %s: upgrade all nodes first".formatted(what))
-                    : Failures.of(failure);
+            throw Failures.of(failure);
         }
     }
 

@@ -87,7 +87,7 @@ final class ServersCommand extends ClientCommand {
             HoldText.of(hold)
                     .ifPresent(text -> err().println(text + "; see ./proglog topic expiry --help"));
         } catch (StatusRuntimeException failure) {
-            // A server of format 7, or one without topics, has no holds.
+            // A server without topics has no holds.
             if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
                 note(
                         "cannot tell whether deletion by age is on hold: %s; see ./proglog topic expiry"

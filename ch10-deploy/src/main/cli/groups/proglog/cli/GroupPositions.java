@@ -43,7 +43,7 @@ final class GroupPositions {
     private static List<GroupInfo> groups(Proglog cluster, Consumer<String> omission) {
         try {
             return cluster.logs().groups();
-        } catch (IllegalStateException failure) { // no majority, or an earlier version
+        } catch (IllegalStateException failure) { // no majority
             omission.accept("consumer groups are left out: " + failure.getMessage());
             return List.of();
         }

@@ -15,8 +15,7 @@ import proglog.Deadline;
 /// Finds the processes of a local cluster's nodes, without any clock.
 ///
 /// A node runs if a process holds the lock of its [PidFile] or, should that file be lost, the lock
-/// of its Raft log. A process without a lock counts only if its command line names the node's
-/// settings file: a node of format 7 does not lock its pid file.
+/// of its Raft log.
 final class NodeSearch {
 
     private NodeSearch() {}
@@ -24,7 +23,7 @@ final class NodeSearch {
     /// Whether one of `nodes` runs, even as a process that this one cannot see.
     static boolean anyRuns(List<LocalNode> nodes) throws IOException {
         for (LocalNode node : nodes) {
-            if (firstHeld(locks(node)).isPresent() || withoutLock(node).isPresent()) {
+            if (firstHeld(locks(node)).isPresent()) {
                 return true;
             }
         }
@@ -47,7 +46,7 @@ final class NodeSearch {
                                 .formatted(held.get().path()));
             }
         }
-        return withoutLock(node);
+        return Optional.empty();
     }
 
     /// The processes of `nodes`, also those that have neither a lock nor a pid file yet. Cancels
@@ -132,12 +131,5 @@ final class NodeSearch {
         // If the lock has outlasted the look-up, the id was not reused before it. A handle sends no
         // signal to a later process with its id.
         return lock.heldText().equals(text) ? process : Optional.empty();
-    }
-
-    private static Optional<ProcessHandle> withoutLock(LocalNode node) throws IOException {
-        return new PidFile(node.pidFile())
-                .unverifiedProcess()
-                .filter(process ->
-                        ProcessArguments.of(process).filter(one -> one.serve(node)).isPresent());
     }
 }

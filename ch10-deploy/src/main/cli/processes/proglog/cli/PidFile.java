@@ -1,11 +1,7 @@
 package proglog.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -48,15 +44,6 @@ record PidFile(Path path) {
         return new LockFile(path)
                 .take(ticket, String.valueOf(ProcessHandle.current().pid()))
                 .orElseThrow(() -> new IOException("a later command has cancelled this start"));
-    }
-
-    /// The process that has the id in the file now, which may be another program.
-    Optional<ProcessHandle> unverifiedProcess() throws IOException {
-        try {
-            return processIn(new String(Files.readAllBytes(path), UTF_8).strip());
-        } catch (NoSuchFileException _) {
-            return Optional.empty();
-        }
     }
 
     /// The process whose id is at the beginning of `text`.

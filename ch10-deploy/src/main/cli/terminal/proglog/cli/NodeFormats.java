@@ -15,9 +15,8 @@ record NodeFormats(Map<String, Integer> nodes) {
     /// The format, and the nodes that hold it back or have not reported theirs.
     String line() {
         List<Integer> known = nodes.values().stream().filter(one -> one != UNKNOWN).toList();
-        if (known.isEmpty()) { // every version with a later format reports it
-            return "format 3 or lower; the nodes that responded run a version that does not report"
-                    + " it";
+        if (known.isEmpty()) {
+            return "no node has reported its format";
         }
         int lowest = Collections.min(known);
         int highest = Collections.max(known);

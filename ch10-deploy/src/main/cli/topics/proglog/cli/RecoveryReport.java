@@ -31,11 +31,6 @@ record RecoveryReport(Proglog cluster, String log, PrintWriter out) {
                             + " has, and may read records again; a group without such an offset"
                             + " starts at its auto.offset.reset; to check the groups, run:"
                             + " proglog positions");
-        } else if (!now.hasRecoveredEnd()) {
-            out.println(
-                    "that node runs an earlier version, so groups may skip records; to"
-                            + " check and reset the groups, run: "
-                            + ShellCommand.of("proglog positions").option("--log", log));
         } else {
             print(now.getRecoveredEnd());
         }

@@ -1,6 +1,5 @@
 package proglog.cli;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +29,7 @@ import proglog.named.v1.SetHoldRequest;
         exitCodeList = {
             "0:shown or changed",
             "1:nothing was changed: there is no majority",
-            "2:wrong usage, or a node is of an earlier version",
+            "2:wrong usage",
             "3:the change may have taken effect",
             "4:not permitted"
         },
@@ -101,10 +100,7 @@ final class TopicExpiryCommand extends ClientCommand {
         try {
             return call.apply(ExpiryGrpc.newBlockingStub(channel(cluster)).withDeadlineAfter(CALL));
         } catch (StatusRuntimeException failure) {
-            throw failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                    ? new IllegalArgumentException(
-                            "the server cannot hold deletion by age: upgrade all nodes first")
-                    : Failures.of(failure);
+            throw Failures.of(failure);
         }
     }
 }

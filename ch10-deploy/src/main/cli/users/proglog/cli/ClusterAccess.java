@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import proglog.Deadline;
-import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.VisibleText;
 import proglog.grpc.Failures;
@@ -147,11 +146,6 @@ final class ClusterAccess implements AutoCloseable {
         }
         changed.getRemovedList().forEach(removed);
         List.copyOf(changed.getWarningsList()).forEach(warning -> note("warning: " + warning));
-        if (changed.getHasChanged() && !changed.getNamesSilentNodes()) {
-            note(
-                    "warning: a node of an earlier version has responded, and does not say whether"
-                            + " a silent node lacks the change; see proglog servers");
-        }
         if (changed.getLaggingNodesCount() > 0) {
             throw new OutcomeUnknownException(
                     "the change is stored in %s, but these nodes have not confirmed it: %s. A node that is cut off keeps the old users and rules: stop it or reconnect it; a stopped node loads the change when it starts. proglog acl list names such nodes until they have it"
@@ -171,11 +165,6 @@ final class ClusterAccess implements AutoCloseable {
 
     private RuntimeException explained(StatusRuntimeException failure) {
         RuntimeException known = Failures.of(failure);
-        if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-            return new LogUnavailableException(
-                    "%s has nodes of a version that cannot do this: upgrade all its nodes, or edit their files"
-                            .formatted(name));
-        }
         return failure.getStatus().getCode() == Status.Code.PERMISSION_DENIED
                 ? new NotPermittedException(
                         "%s; a list needs inspect on *; to allow changes, add this line to %s: p, <name>, %s, manage"
