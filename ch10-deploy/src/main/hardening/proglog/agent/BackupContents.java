@@ -37,10 +37,6 @@ final class BackupContents {
         named.get().read(file.get().name(), size, content);
     }
 
-    boolean hasPartitions() {
-        return !ids.isEmpty();
-    }
-
     /// Says what the backup holds, after its last file. Fails with [CorruptLogException] if
     /// anything is corrupt or missing.
     String finish() {

@@ -5,8 +5,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -15,7 +13,6 @@ import proglog.LogUnavailableException;
 import proglog.agent.v1.BackupEnds;
 import proglog.agent.v1.BackupResponse;
 import proglog.agent.v1.FileBegins;
-import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.SnapshotCheck;
 import proglog.named.Moment;
 
@@ -29,12 +26,6 @@ final class BackupSender {
     private final Duration quiet;
     private Deadline nextSign;
     private int files;
-
-    private interface Content {
-
-        /// Up to `limit` bytes of the file `name` from `position` on, which follow the last ones.
-        ByteBuffer read(String name, long position, int limit) throws IOException;
-    }
 
     /// @param quiet the least time between two signs of progress
     BackupSender(FlowControlledResponses<BackupResponse> responses, Duration quiet) {
@@ -56,34 +47,15 @@ final class BackupSender {
         nextSign = Deadline.after(quiet);
     }
 
-    /// Sends the snapshot that is linked in `folder`.
-    void send(Path folder) throws IOException {
-        send(
-                NodeFiles.sizesToCopy(folder),
-                name -> name,
-                (name, position, limit) -> {
-                    ByteBuffer chunk = ByteBuffer.allocate(limit);
-                    try (FileChannel file = FileChannel.open(folder.resolve(name))) {
-                        var _ = file.read(chunk, position);
-                    }
-                    return chunk.flip();
-                });
-    }
-
     /// Sends the snapshot of the log `id`, each file under the name that `inBackup` gives it.
     void send(Moment moment, long id, UnaryOperator<String> inBackup) throws IOException {
-        send(moment.open(id), inBackup, (_, _, limit) -> moment.read(limit));
-    }
-
-    private void send(Map<String, Long> sizes, UnaryOperator<String> inBackup, Content content)
-            throws IOException {
         SnapshotCheck check = new SnapshotCheck();
-        for (Map.Entry<String, Long> file : sizes.entrySet()) {
+        for (Map.Entry<String, Long> file : moment.open(id).entrySet()) {
             begin(inBackup.apply(file.getKey()), file.getValue());
             check.read(
                     file.getKey(),
                     file.getValue(),
-                    new ChunkStream(new SentFile(file.getKey(), file.getValue(), content)));
+                    new ChunkStream(new SentFile(file.getValue(), moment)));
         }
         var _ = check.finish();
     }
@@ -91,21 +63,18 @@ final class BackupSender {
     /// Sends each chunk of a file when the check asks for it.
     private final class SentFile implements ChunkStream.Source {
 
-        private final String name;
         private final long size;
-        private final Content content;
+        private final Moment moment;
         private long position;
 
-        SentFile(String name, long size, Content content) {
-            this.name = name;
+        SentFile(long size, Moment moment) {
             this.size = size;
-            this.content = content;
+            this.moment = moment;
         }
 
         @Override
         public ByteBuffer next() throws IOException {
-            ByteBuffer chunk =
-                    content.read(name, position, (int) Math.min(size - position, CHUNK_BYTES));
+            ByteBuffer chunk = moment.read((int) Math.min(size - position, CHUNK_BYTES));
             if (!chunk.hasRemaining()) {
                 throw new EOFException("a file has become shorter");
             }
@@ -127,8 +96,7 @@ final class BackupSender {
                         .build());
     }
 
-    /// Sends a part as it is.
-    void send(BackupResponse part) throws InterruptedIOException {
+    private void send(BackupResponse part) throws InterruptedIOException {
         try {
             responses.send(part);
         } catch (InterruptedException ended) {
@@ -137,10 +105,10 @@ final class BackupSender {
     }
 
     /// Ends the backup.
-    void complete(boolean isOneMoment) throws InterruptedIOException {
+    void complete() throws InterruptedIOException {
         send(
                 BackupResponse.newBuilder()
-                        .setEnd(BackupEnds.newBuilder().setFiles(files).setIsOneMoment(isOneMoment))
+                        .setEnd(BackupEnds.newBuilder().setFiles(files).setIsOneMoment(true))
                         .build());
         responses.complete();
     }

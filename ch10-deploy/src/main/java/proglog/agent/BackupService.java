@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -22,16 +21,11 @@ import proglog.agent.v1.AgentGrpc.AgentImplBase;
 import proglog.agent.v1.BackupRequest;
 import proglog.agent.v1.BackupResponse;
 import proglog.consensus.Consensus;
-import proglog.consensus.jraft.NodeFiles;
-import proglog.logs.v1.LogInfo;
 import proglog.security.Subject;
 import proglog.storage.DurableFiles;
 
-/// Streams a backup while the node keeps serving. Thread-safe.
-///
-/// A node's backup is a [proglog.named.Moment] of all logs. During an upgrade, the service instead
-/// takes a snapshot of one log after a barrier, hard-links its files into a temporary directory,
-/// and sends them. Each replica of a partition serves that to the other nodes.
+/// Streams a backup, which is a [proglog.named.Moment] of all logs, while the node keeps serving.
+/// Thread-safe.
 final class BackupService extends AgentImplBase {
 
     private static final Logger logger = LoggerFactory.getLogger(BackupService.class);
@@ -39,17 +33,17 @@ final class BackupService extends AgentImplBase {
     private static final String FOLDER = "backup-";
 
     private final Consensus<?> consensus;
-    private final Path directory;
-    private final Optional<NamedBackups> named;
+    private final NamedBackups named;
 
-    private BackupService(Consensus<?> consensus, Path directory, Optional<NamedBackups> named) {
+    private BackupService(Consensus<?> consensus, NamedBackups named) {
         this.consensus = consensus;
-        this.directory = directory;
         this.named = named;
     }
 
-    /// Serves backups of `directory`. Deletes temporary directories left by an earlier process.
-    static BackupService open(Consensus<?> consensus, Path directory) throws IOException {
+    /// Deletes the temporary directories that a backup of an earlier version has left in
+    /// `directory`.
+    static BackupService open(Consensus<?> consensus, Path directory, NamedBackups named)
+            throws IOException {
         try (var left = Files.newDirectoryStream(directory, FOLDER + "*")) {
             for (Path folder : left) {
                 // A user's backup-monday.gz or backup-20270104 lacks the long random number.
@@ -59,12 +53,7 @@ final class BackupService extends AgentImplBase {
                 }
             }
         }
-        return new BackupService(consensus, directory, Optional.empty());
-    }
-
-    /// The same service, whose backups also hold the partitions.
-    BackupService with(NamedBackups logs) {
-        return new BackupService(consensus, directory, Optional.of(logs));
+        return new BackupService(consensus, named);
     }
 
     @Override
@@ -77,8 +66,7 @@ final class BackupService extends AgentImplBase {
         var paced =
                 FlowControlledResponses.of((ServerCallStreamObserver<BackupResponse>) responses);
         Optional<Subject> caller = Subject.current();
-        BackupService own =
-                new BackupService(consensus, directory, named.map(NamedBackups::inCall));
+        BackupService own = new BackupService(consensus, named.inCall());
         Thread.ofVirtual().name("backup").start(() -> own.respond(request, caller, paced));
     }
 
@@ -89,12 +77,8 @@ final class BackupService extends AgentImplBase {
         try {
             await(consensus.barrier());
             BackupSender sender = new BackupSender(responses, BackupParts.SILENCE.dividedBy(5));
-            boolean isOneMoment =
-                    named.isPresent() && named.get().sendMoment(request, caller, sender);
-            if (!isOneMoment) {
-                sendPiecewise(request, caller, sender);
-            }
-            sender.complete(isOneMoment);
+            named.send(request, caller, sender);
+            sender.complete();
         } catch (StatusRuntimeException explained) {
             responses.fail(explained.getStatus());
         } catch (CorruptLogException damage) {
@@ -120,23 +104,6 @@ final class BackupService extends AgentImplBase {
     static String advice(CommitLogException damage) {
         return "the node's files are corrupt (%s): take the backup from another node"
                 .formatted(damage.getMessage());
-    }
-
-    private void sendPiecewise(BackupRequest request, Optional<Subject> caller, BackupSender sender)
-            throws IOException, InterruptedException, TimeoutException {
-        await(consensus.snapshot());
-        List<LogInfo> others;
-        Path folder = Files.createTempDirectory(directory, FOLDER);
-        try {
-            var _ = new NodeFiles(directory).linkSnapshot(folder);
-            others = named.map(logs -> logs.list(request, caller)).orElse(List.of());
-            sender.send(folder);
-        } finally {
-            DurableFiles.deleteDirectory(folder);
-        }
-        if (named.isPresent()) {
-            named.get().sendPiecewise(others, sender);
-        }
     }
 
     private static void await(CompletableFuture<?> step)

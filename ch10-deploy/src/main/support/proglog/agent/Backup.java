@@ -22,8 +22,8 @@ public final class Backup {
     /// a one-line summary.
     public static String write(Channel channel, Path file) throws IOException {
         try (BackupWriter writer = BackupWriter.create(file)) {
-            Received received = receive(channel, writer);
-            return received.text(
+            return summary(
+                    receive(channel, writer),
                     file.toString(),
                     BackupWriter.compresses(file) ? ", compressed to " + Files.size(file) : "");
         }
@@ -33,7 +33,7 @@ public final class Backup {
     /// backup, so nothing accepts it.
     public static String write(Channel channel, OutputStream target) throws IOException {
         try (BackupWriter writer = BackupWriter.to(target)) {
-            return receive(channel, writer).text("the backup", "");
+            return summary(receive(channel, writer), "the backup", "");
         }
     }
 
@@ -42,7 +42,8 @@ public final class Backup {
         return "%s can be restored: it has %s".formatted(source.name(), BackupCheck.verify(source));
     }
 
-    private static Received receive(Channel channel, BackupWriter writer) throws IOException {
+    private static BackupFile.Content receive(Channel channel, BackupWriter writer)
+            throws IOException {
         BackupContents check = new BackupContents();
         BackupParts parts = BackupParts.request(channel);
         try (parts) {
@@ -56,9 +57,7 @@ public final class Backup {
                 check.read(name, part.getFile().getSize(), parts.content(writer));
             }
             var _ = check.finish();
-            return new Received(
-                    writer.complete(part.getEnd().getFiles()),
-                    check.hasPartitions() && !part.getEnd().getIsOneMoment());
+            return writer.complete(part.getEnd().getFiles());
         } catch (CommitLogException damage) {
             throw new IOException("no backup: " + BackupService.advice(damage), damage);
         } catch (StatusRuntimeException failure) {
@@ -77,19 +76,8 @@ public final class Backup {
                 .formatted(node, Reasons.of(status));
     }
 
-    private record Received(BackupFile.Content content, boolean isPiecewise) {
-
-        String text(String target, String compression) {
-            return "wrote %s: %s files, %s bytes%s%s"
-                    .formatted(
-                            target,
-                            content.files(),
-                            content.bytes(),
-                            compression,
-                            isPiecewise
-                                    ? "; its partitions are not of one moment, because a node is of"
-                                            + " an earlier version"
-                                    : "");
-        }
+    private static String summary(BackupFile.Content content, String target, String compression) {
+        return "wrote %s: %s files, %s bytes%s"
+                .formatted(target, content.files(), content.bytes(), compression);
     }
 }

@@ -87,7 +87,7 @@ final class Broker {
         ReplicaCapacity.ofThisProcess().shortages(replicas).forEach(logger::warn);
         BindableService topics =
                 parts.add(logs, NamedLogs::close)
-                        .start(log, network, raft, replicas, rules, telemetry, BackupService::open);
+                        .start(log, network, raft, replicas, rules, telemetry);
         logs.topics().use(config.kafkaSettings());
         logs.access()
                 .useLogIn(
@@ -108,8 +108,7 @@ final class Broker {
                 logs.balancerService(rules),
                 logs.topics().expiry().service(rules),
                 logs.accessService(rules),
-                BackupService.open(log.consensus(), config.data())
-                        .with(new NamedBackups(logs, rules)));
+                BackupService.open(log.consensus(), config.data(), new NamedBackups(logs, rules)));
     }
 
     /// `clients`, where the table of permissions decides each gRPC call.

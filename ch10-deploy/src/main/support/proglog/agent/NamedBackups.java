@@ -66,13 +66,6 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         return new NamedBackups(logs, rules.inCall());
     }
 
-    /// The partitions for a backup. Fails unless the caller can and may have all of them.
-    List<LogInfo> list(BackupRequest request, Optional<Subject> caller) {
-        List<LogInfo> all = logs.isInUse() ? logs.list(Deadline.never()) : List.of();
-        requireAllowed(all.stream().map(LogInfo::getName).toList(), request, caller);
-        return all;
-    }
-
     // The snapshot of the default log may have hashes, so the last call comes after that snapshot.
     private void requireAllowed(
             Collection<String> all, BackupRequest request, Optional<Subject> caller) {
@@ -106,20 +99,20 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
         }
     }
 
-    /// Sends all logs as they were at one moment. Returns false, and sends nothing, if a node is of
-    /// an earlier version.
-    boolean sendMoment(BackupRequest request, Optional<Subject> caller, BackupSender sender)
+    /// Sends all logs as they were at one moment. Fails unless the caller can and may have all of
+    /// them.
+    void send(BackupRequest request, Optional<Subject> caller, BackupSender sender)
             throws IOException {
-        var _ = list(request, caller); // before other clients wait for this one
-        Optional<Moment> taken = logs.topics().moment(sender::showProgress);
-        if (taken.isEmpty()) {
-            return false;
-        }
-        try (Moment moment = taken.get()) {
+        List<LogInfo> all = logs.isInUse() ? logs.list(Deadline.never()) : List.of();
+        // The first check comes before other clients wait for this one.
+        requireAllowed(all.stream().map(LogInfo::getName).toList(), request, caller);
+        try (Moment moment = logs.topics().moment(sender::showProgress)) {
             Map<Long, String> partitions = moment.partitions();
             requireAllowed(partitions.values(), request, caller);
             sender.send(moment, Moment.DEFAULT_LOG, name -> name);
-            sendMark(sender);
+            if (logs.isInUse()) {
+                sender.begin(MARK, 0);
+            }
             for (long id : partitions.keySet()) {
                 try {
                     sender.send(moment, id, name -> new LogFile(id, name).inBackup());
@@ -133,19 +126,6 @@ record NamedBackups(NamedLogs logs, Authorizer rules) {
                             damage);
                 }
             }
-        }
-        return true;
-    }
-
-    /// Sends `all`, one after the other, behind the default log.
-    void sendPiecewise(List<LogInfo> all, BackupSender sender) throws IOException {
-        sendMark(sender);
-        new PiecewiseBackup(logs, sender).send(all);
-    }
-
-    private void sendMark(BackupSender sender) throws IOException {
-        if (logs.isInUse()) {
-            sender.begin(MARK, 0);
         }
     }
 

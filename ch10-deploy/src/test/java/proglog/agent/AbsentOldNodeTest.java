@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
+import proglog.LoggedLines;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedNode;
 import proglog.loadbalance.Proglog;
@@ -28,11 +29,14 @@ import proglog.named.v1.SetHoldRequest;
 import proglog.observability.Telemetry;
 import proglog.security.MutualTls;
 
-/// The fourth node of a cluster reads only format 7. It is down, and so is no voter.
+/// A node of a new cluster reads only format 7.
 @Tag("cluster")
 final class AbsentOldNodeTest {
 
     private static final List<String> UPGRADED = List.of("a", "b", "c");
+
+    private static final String TOO_OLD =
+            "old has format 7, and this version runs only beside format 8 or later: stop all nodes";
 
     private static final class OfFormat7 extends NodesGrpc.NodesImplBase {
 
@@ -44,6 +48,32 @@ final class AbsentOldNodeTest {
     }
 
     @Test
+    @Tag("seconds")
+    void aNodeThatStartsBesideItIsNotReadyAndNamesTheWay(@TempDir Path folder) throws IOException {
+        try (TestAgents agents = TestAgents.in(folder);
+                LoggedLines logged = LoggedLines.of("proglog.named")) {
+            agents.start("a");
+            AgentConfig config = agents.config("old");
+            try (MutualTls peers = MutualTls.open(config.peer());
+                    Telemetry telemetry = Telemetry.start(config.telemetry());
+                    ReplicatedNode old =
+                            ReplicatedNode.join(config.node(), peers, telemetry, _ -> List.of());
+                    PeerNetwork nodes = old.network().group("logs")) {
+                nodes.serve(new OfFormat7());
+                Background.until(() -> agents.agent("a").log().nodes().size() == 2);
+
+                agents.stop("a");
+                agents.start("a");
+
+                Background.until(() -> agents.admin("a", "/health/ready").body().contains(TOO_OLD));
+                assertThat(agents.isReady("a")).isFalse();
+                assertThat(logged.lines()).anyMatch(line -> line.startsWith("ERROR " + TOO_OLD));
+            }
+        }
+    }
+
+    // It is the fourth node, and is down, and so is no voter.
+    @Test
     @Tag("long")
     void itHoldsFormat8BackUntilAnOperatorGivesItUp(@TempDir Path folder) throws IOException {
         try (TestAgents agents = TestAgents.in(folder)) {
@@ -52,9 +82,10 @@ final class AbsentOldNodeTest {
                 joinAndFail(agents, client);
                 var hold = SetHoldRequest.newBuilder().setMillis(60_000).build();
 
-                assertThat(isBornWithALeader(agents, client, "before")).isFalse();
+                assertThatThrownBy(() -> client.logs().create("before"))
+                        .hasMessageContaining(TOO_OLD);
                 assertThatThrownBy(() -> ExpiryGrpc.newBlockingStub(client.channel()).setHold(hold))
-                        .hasMessageContainingAll("old is of an earlier", "rebalance --without old");
+                        .hasMessageContaining(TOO_OLD);
 
                 for (Step step : List.of(Step.STEP_PLAN, Step.STEP_FIRST)) {
                     var request = RebalanceRequest.newBuilder().addWithout("old").setStep(step);

@@ -134,20 +134,17 @@ final class BackupTest {
     }
 
     @Test
-    void leavesNothingBehindInTheNode() throws IOException {
+    void deletesWhatABackupHasLeftBehindInTheNode() throws IOException {
         Agent agent = agents.start("a");
         append(agent, 1);
         Path data = agents.config("a").data();
-
-        backUp(agent, "root");
-        assertThat(data).isDirectoryNotContaining("glob:**/backup-*");
-
-        // by a process that died
+        // by a process of an earlier version that died
         Path left = Files.createDirectory(data.resolve("backup-9143762205518830417"));
         Path file = Files.createFile(data.resolve("backup-monday.gz"));
         Path dated = Files.createDirectory(data.resolve("backup-20270104093000"));
         Files.writeString(left.resolve("state"), "");
-        var _ = BackupService.open(agent.log().consensus(), data);
+        agents.stop("a");
+        agents.start("a");
         assertThat(left).doesNotExist();
         assertThat(List.of(file, dated)).allMatch(Files::exists);
     }

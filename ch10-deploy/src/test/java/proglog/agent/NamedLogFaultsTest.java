@@ -393,7 +393,7 @@ final class NamedLogFaultsTest {
 
             assertThatIllegalStateException()
                     .isThrownBy(() -> client.logs().create("orders"))
-                    .withMessageContaining("old is of an earlier version");
+                    .withMessageContaining("old is still starting, or its version has no topics");
         }
     }
 }

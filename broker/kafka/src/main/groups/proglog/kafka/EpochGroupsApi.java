@@ -1,7 +1,5 @@
 package proglog.kafka;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,11 +25,10 @@ import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
 import proglog.VisibleText;
 import proglog.named.Need;
-import proglog.named.Topics;
 import proglog.named.v1.RosterMember;
 
 /// The two requests of the consumer protocol of KIP-848. Thread-safe.
-record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed) {
+record EpochGroupsApi(Coordinator coordinator) {
 
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte CONSUMER_MEMBER = 1;
@@ -39,10 +36,6 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
 
     /// The `response` has to wait until its member of `group` is stored.
     record Outcome(EpochGroup group, ConsumerGroupHeartbeatResponseData response) {}
-
-    EpochGroupsApi(Topics topics, Coordinator coordinator) {
-        this(topics, coordinator, new MixedFormat(topics, coordinator));
-    }
 
     ConsumerGroupHeartbeatResponseData heartbeat(
             ConsumerGroupHeartbeatRequestData request,
@@ -72,27 +65,12 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
             request.setMemberId(Uuid.randomUuid().toString());
         }
         Heartbeat.validate(request);
-        if (joins) {
-            requireFormat();
-        }
-    }
-
-    private void requireFormat() {
-        try {
-            topics.useEpochGroups(Deadline.after(Limits.PATIENCE));
-        } catch (StatusRuntimeException failure) {
-            boolean isFinal = failure.getStatus().getCode() == Status.Code.FAILED_PRECONDITION;
-            Errors error = isFinal ? Errors.UNSUPPORTED_VERSION : Errors.COORDINATOR_NOT_AVAILABLE;
-            throw error.exception(failure.getStatus().getDescription());
-        }
     }
 
     // A topic that is created during the matching would go only to those who subscribe by name.
     private ConsumerGroupHeartbeatResponseData serve(
             ConsumerGroupHeartbeatRequestData request, String clientId, Caller caller) {
         String name = request.groupId();
-        Runnable mayMix =
-                request.memberEpoch() == Heartbeat.JOINS ? mixed.prepare(name, false) : () -> {};
         for (int attempt = 1; ; attempt++) {
             Patterns patterns =
                     coordinator.with(led ->
@@ -107,7 +85,7 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
                         }
                         return mayRetry && patterns.areStale(led.topics())
                                 ? Optional.empty()
-                                : Optional.of(serve(led, heartbeat, mayMix));
+                                : Optional.of(serve(led, heartbeat));
                     });
             if (outcome.isPresent()) {
                 awaitStored(coordinator, name, outcome.get().group(), request.memberId());
@@ -117,14 +95,10 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
     }
 
     /// Serves `heartbeat`. A classic group changes its protocol only once the member is admitted.
-    ///
-    /// @param mayMix throws unless a group may have both protocols
-    static Outcome serve(Coordinator.Term led, Heartbeat heartbeat, Runnable mayMix) {
+    static Outcome serve(Coordinator.Term led, Heartbeat heartbeat) {
         String name = heartbeat.request().groupId();
         Optional<EpochGroup> upgraded =
-                heartbeat.epoch() == Heartbeat.JOINS
-                        ? upgraded(led, name, mayMix)
-                        : Optional.empty();
+                heartbeat.epoch() == Heartbeat.JOINS ? upgraded(led, name) : Optional.empty();
         EpochGroup group = upgraded.orElseGet(() -> group(led, name, heartbeat.epoch()));
         led.configure(name, group);
         LongConsumer room =
@@ -134,15 +108,12 @@ record EpochGroupsApi(Topics topics, Coordinator coordinator, MixedFormat mixed)
         return new Outcome(group, response);
     }
 
-    private static Optional<EpochGroup> upgraded(
-            Coordinator.Term led, String name, Runnable mayMix) {
+    private static Optional<EpochGroup> upgraded(Coordinator.Term led, String name) {
         return led.find(name)
                 .filter(classic -> classic.state() != ConsumerGroup.State.EMPTY)
-                .map(classic -> {
-                    mayMix.run();
-                    return new Migration(led.topics())
-                            .upgraded(name, classic, led.store().roster(name), led.now());
-                });
+                .map(classic ->
+                        new Migration(led.topics())
+                                .upgraded(name, classic, led.store().roster(name), led.now()));
     }
 
     /// Throws unless `group` may grow by so many bytes at the request of the member `id`.

@@ -43,7 +43,7 @@ record FindCoordinatorApi(Topics topics) {
         keys.forEach(key -> rejections.add(KafkaErrors.ofGroup(() -> require(type, key, caller))));
         var found =
                 rejections.stream().anyMatch(ApiError::isSuccess)
-                        ? locate(type, arrival)
+                        ? locate(arrival)
                         : none(ApiError.NONE);
         List<FindCoordinatorResponseData.Coordinator> results = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
@@ -65,13 +65,10 @@ record FindCoordinatorApi(Topics topics) {
         caller.require(need, key);
     }
 
-    private FindCoordinatorResponseData.Coordinator locate(CoordinatorType type, Arrival arrival) {
+    private FindCoordinatorResponseData.Coordinator locate(Arrival arrival) {
         var found = none(ApiError.NONE);
         ApiError error =
                 KafkaErrors.ofGroup(() -> {
-                    if (type == CoordinatorType.TRANSACTION) {
-                        topics.transactions().enable(Deadline.after(ELECTION));
-                    }
                     String node =
                             topics.coordinator(Deadline.after(ELECTION))
                                     .orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception)

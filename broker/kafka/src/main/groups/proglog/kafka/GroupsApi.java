@@ -45,16 +45,12 @@ import proglog.named.v1.Generation;
 import proglog.named.v1.Member;
 
 /// The requests of a group's members, and those of tools about groups. Thread-safe.
-record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, MixedFormat mixed) {
+record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
 
     private static final Duration MAX_REBALANCE = Duration.ofDays(25); // more than a client can ask
     private static final int MAX_CLIENT_ID = 200;
     private static final short INVITES_FROM = 4; // the version in which a client can be given an id
     private static final short REPORTS_MISSING_FROM = 6; // earlier, a missing group is only dead
-
-    GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
-        this(topics, coordinator, growth, new MixedFormat(topics, coordinator));
-    }
 
     /// Fails unless `caller` may commit offsets for the group `name`. That name may be empty, which
     /// is the default of older consumers that join no group.
@@ -80,7 +76,6 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
     JoinGroupResponseData join(Request request, JoinGroupRequestData data, Connection connection) {
         requireUsable(data.groupId(), connection.caller());
         Member member = member(request, data, connection.caller());
-        Runnable mayMix = mixed.prepare(data.groupId(), true);
         Supplier<JoinGroupResponseData> response =
                 coordinator.with(led -> {
                     led.room().joins(data.groupId(), connection.caller().principal());
@@ -89,7 +84,6 @@ record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth, M
                         var joining = join(led, data, request.version(), member);
                         return () -> connection.await(joining, Deadline.after(MAX_REBALANCE));
                     }
-                    mayMix.run();
                     var joined =
                             among.get()
                                     .join(

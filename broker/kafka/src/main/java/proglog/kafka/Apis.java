@@ -124,7 +124,7 @@ final class Apis {
         fetch = new FetchApi(all, ids, responses, sessions);
         offsets = new OffsetsApi(all);
         groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
-        epochGroups = new EpochGroupsApi(all, coordinator);
+        epochGroups = new EpochGroupsApi(coordinator);
         commits = new CommitsApi(all, ids, coordinator);
         offsetFetch = new OffsetFetchApi(all, ids, coordinator);
         LateRequests late = new LateRequests(all, coordinator::resignedNanos);
@@ -137,7 +137,7 @@ final class Apis {
     }
 
     ApiVersionsResponseData withFeatures(ApiVersionsResponseData response) {
-        return Features.addTo(response, all);
+        return Features.addTo(response);
     }
 
     double sessionUsage() {

@@ -2,7 +2,6 @@ package proglog.kafka;
 
 import java.net.InetSocketAddress;
 import proglog.HostPort;
-import proglog.named.Topics;
 
 /// An address on which a node serves Kafka's clients. Immutable.
 ///
@@ -13,7 +12,7 @@ public record KafkaListener(
         String name, Protocol protocol, InetSocketAddress bind, HostPort advertised) {
 
     /// The name of the listener that the setting `kafka-port` opens.
-    public static final String OF_KAFKA_PORT = Topics.UNNAMED_LISTENER;
+    public static final String OF_KAFKA_PORT = "KAFKA_PORT";
 
     /// Whether a connection is encrypted, and what names its client. The first four are Kafka's.
     /// Nodes exchange these names, and take those with `SSL` for encrypted.

@@ -18,16 +18,9 @@ record Listeners(List<Listener> all) {
         return all.stream().map(Listener::report).distinct().toList();
     }
 
-    /// Tells the other nodes. A node of an earlier version reads only one address, and gives it to
-    /// the clients of its `kafka-port`.
+    /// Tells the other nodes.
     void announce(Topics topics) {
-        List<ListenerReport> reports = reports();
-        ListenerReport unnamed =
-                named(reports, KafkaListener.OF_KAFKA_PORT)
-                        .or(() -> standIn(reports, true))
-                        .or(() -> standIn(reports, false))
-                        .orElse(reports.getFirst());
-        topics.announce(unnamed.getAddress(), reports);
+        topics.announce(reports());
     }
 
     static Optional<ListenerReport> named(List<ListenerReport> ofNode, String name) {

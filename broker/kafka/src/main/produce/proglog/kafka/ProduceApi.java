@@ -238,7 +238,7 @@ final class ProduceApi {
         }
 
         private String principal() {
-            return room.counted(connection.caller().principal());
+            return connection.caller().principal();
         }
 
         private void reject(Errors error, Optional<String> obstacle) {

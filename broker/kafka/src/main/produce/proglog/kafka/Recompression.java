@@ -74,7 +74,7 @@ record Recompression(DefaultRecordBatch sent, Compression codec, long limit, lon
             }
             MemoryRecords result = builder.build();
             requireFits(result.sizeInBytes());
-            return KafkaBatch.validate(result.buffer(), KafkaBatch.MAX_WEIGHT, true);
+            return KafkaBatch.validate(result.buffer(), KafkaBatch.MAX_WEIGHT);
         }
     }
 

@@ -100,7 +100,7 @@ final class ErrorCodesTest {
         commits = new CommitsApi(broker.topics(), broker.ids(), coordinator);
         var records =
                 MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1000, new byte[1]));
-        var batch = KafkaBatch.validate(records.buffer(), KafkaBatch.MAX_WEIGHT, true);
+        var batch = KafkaBatch.validate(records.buffer(), KafkaBatch.MAX_WEIGHT);
         var _ =
                 broker.create("orders", Map.of())
                         .log()
@@ -320,8 +320,7 @@ final class ErrorCodesTest {
 
     private static ConsumerGroupHeartbeatResponseData heartbeat(
             ConsumerGroupHeartbeatRequestData asked, int version) {
-        return new EpochGroupsApi(broker.topics(), coordinator)
-                .heartbeat(asked, (short) version, "test", ANYONE);
+        return new EpochGroupsApi(coordinator).heartbeat(asked, (short) version, "test", ANYONE);
     }
 
     @Test
@@ -395,7 +394,7 @@ final class ErrorCodesTest {
         assertThat(describeGroup("newer", 6).errorMessage())
                 .isEqualTo("Group newer is not a classic group.");
         assertThat(
-                        new EpochGroupsApi(broker.topics(), coordinator)
+                        new EpochGroupsApi(coordinator)
                                 .describe(
                                         new ConsumerGroupDescribeRequestData()
                                                 .setGroupIds(List.of("absent")),
@@ -422,7 +421,7 @@ final class ErrorCodesTest {
         var faulty = Heartbeats.join("", "orders");
 
         var response =
-                new EpochGroupsApi(broker.topics(), coordinator)
+                new EpochGroupsApi(coordinator)
                         .heartbeat(faulty, (short) 1, "test", consumerOf("groups/billing"));
 
         assertThat(response.errorCode()).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED.code());

@@ -84,7 +84,7 @@ final class FetchApiTest {
 
     private static void append(Partition partition, Compression codec) {
         var records = MemoryRecords.withRecords(codec, new SimpleRecord(1, new byte[500]));
-        var batch = KafkaBatch.validate(records.buffer(), KafkaBatch.MAX_WEIGHT, true);
+        var batch = KafkaBatch.validate(records.buffer(), KafkaBatch.MAX_WEIGHT);
         var _ = partition.log().append(batch.toBatch(), LoneBroker.deadline());
     }
 

@@ -22,6 +22,7 @@ import proglog.grpc.Parts;
 import proglog.named.NamedLogs;
 import proglog.named.Partition;
 import proglog.named.Topics;
+import proglog.named.v1.ListenerReport;
 import proglog.named.v1.LogState;
 import proglog.observability.Telemetry;
 import proglog.security.Action;
@@ -71,8 +72,15 @@ record LoneBroker(Topics topics, TopicIds ids, Parts parts) implements AutoClose
         parts.add(log, ReplicatedLog::close);
         parts.add(logs, NamedLogs::close);
         var _ = log.consensus().awaitLeader(Limits.PATIENCE);
-        var _ = logs.start(log, network, config, 64, ACL, Telemetry.off(), NamedLogs.Backups.NONE);
-        logs.topics().announce(address, List.of());
+        var _ = logs.start(log, network, config, 64, ACL, Telemetry.off());
+        logs.topics()
+                .announce(
+                        List.of(
+                                ListenerReport.newBuilder()
+                                        .setName(KafkaListener.OF_KAFKA_PORT)
+                                        .setProtocol("SSL_OR_SASL_SSL")
+                                        .setAddress(address)
+                                        .build()));
         await(logs.topics()::seemsCurrent);
         return new LoneBroker(logs.topics(), new TopicIds(logs.topics()), parts);
     }

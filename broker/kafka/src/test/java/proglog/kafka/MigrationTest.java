@@ -132,8 +132,7 @@ final class MigrationTest {
 
     private ConsumerGroupHeartbeatResponseData send(ConsumerGroupHeartbeatRequestData asked) {
         Heartbeat heartbeat = Heartbeats.of(asked.setServerAssignor("range"));
-        var response =
-                coordinator.with(led -> EpochGroupsApi.serve(led, heartbeat, () -> {})).response();
+        var response = coordinator.with(led -> EpochGroupsApi.serve(led, heartbeat)).response();
         storeAll();
         return response;
     }
@@ -278,8 +277,8 @@ final class MigrationTest {
     @Test
     void aNewCoordinatorHasTheClassicGroupIfTheUpgradeWasNotStored() {
         var _ =
-                coordinator.with(led ->
-                        EpochGroupsApi.serve(led, Heartbeats.of(join("new", "orders")), () -> {}));
+                coordinator.with(
+                        led -> EpochGroupsApi.serve(led, Heartbeats.of(join("new", "orders"))));
         coordinator.tick();
         coordinator.resign();
         assertThat(summary()).isEqualTo("consumer Reconciling");

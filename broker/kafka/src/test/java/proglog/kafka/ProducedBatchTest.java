@@ -28,10 +28,10 @@ final class ProducedBatchTest {
     private final MemoryPool pool = new MemoryPool(1 << 20);
     private final List<Long> taken = new ArrayList<>();
 
-    private List<Bytes> stored(MemoryRecords sent, boolean allNodesReadIt) {
+    private List<Bytes> stored(MemoryRecords sent) {
         return ProducedBatch.of(sent, (short) 9)
                 .validate(
-                        (bytes, weight) -> KafkaBatch.validate(bytes, weight, allNodesReadIt),
+                        KafkaBatch::validate,
                         Long.MAX_VALUE,
                         bytes -> {
                             taken.add(bytes);
@@ -48,10 +48,10 @@ final class ProducedBatchTest {
 
     @Test
     void takesMemoryOnlyToCheckAnUnusuallyLargeBatch() {
-        assertThat(stored(zeros(1 << 20), true)).hasSize(1);
+        assertThat(stored(zeros(1 << 20))).hasSize(1);
         assertThat(taken).isEmpty();
 
-        assertThat(stored(zeros(5 << 20), true)).hasSize(1);
+        assertThat(stored(zeros(5 << 20))).hasSize(1);
         assertThat(taken).hasSize(1);
     }
 
@@ -60,7 +60,7 @@ final class ProducedBatchTest {
         MemoryRecords corrupt = zeros(10);
         corrupt.buffer().put(DefaultRecordBatch.RECORD_BATCH_OVERHEAD, (byte) 0);
 
-        assertThatThrownBy(() -> stored(corrupt, true)).isInstanceOf(CorruptRecordException.class);
+        assertThatThrownBy(() -> stored(corrupt)).isInstanceOf(CorruptRecordException.class);
     }
 
     @Test
@@ -70,26 +70,35 @@ final class ProducedBatchTest {
                         ByteBuffer.allocate(100), Compression.NONE, TimestampType.CREATE_TIME, 0);
         sent.appendWithOffset(5, new SimpleRecord(new byte[1]));
 
-        assertThatThrownBy(() -> stored(sent.build(), true))
-                .isInstanceOf(InvalidRecordException.class);
+        assertThatThrownBy(() -> stored(sent.build())).isInstanceOf(InvalidRecordException.class);
     }
 
     @Test
     void aConsumerGetsFromEnvelopesWhatTheProducerHasSent() {
         Header[] headers = {new RecordHeader("a", null), new RecordHeader("a", new byte[0])};
-        SimpleRecord[] sent = {
-            new SimpleRecord(2000, new byte[] {1}, new byte[] {2}),
-            new SimpleRecord(1000, new byte[0], null),
-            new SimpleRecord(RecordBatch.NO_TIMESTAMP, null, new byte[0], headers)
-        };
+        MemoryRecords sent =
+                MemoryRecords.withRecords(
+                        Compression.NONE,
+                        new SimpleRecord(2010, new byte[] {1}, new byte[] {2}),
+                        new SimpleRecord(1010, new byte[0], null),
+                        new SimpleRecord(9, null, new byte[0], headers),
+                        new SimpleRecord(0, null, new byte[0]));
+        // Kafka's builder rejects a timestamp before 1970, so the base timestamp is lowered now.
+        sent.buffer().putLong(27, 2000);
+        sent.batches().iterator().next().setMaxTimestamp(TimestampType.CREATE_TIME, 2000);
+        List<SimpleRecord> expected = new ArrayList<>();
+        sent.records().forEach(record -> expected.add(new SimpleRecord(record)));
+        assertThat(expected)
+                .map(SimpleRecord::timestamp)
+                .containsExactly(2000L, 1000L, RecordBatch.NO_TIMESTAMP, -10L);
         List<LogRecord> records = new ArrayList<>();
-        stored(MemoryRecords.withRecords(Compression.NONE, sent), false)
+        stored(sent)
                 .forEach(value -> records.add(new LogRecord(records.size(), Instant.EPOCH, value)));
 
         MemoryRecords fetched = MemoryRecords.readableRecords(Envelopes.encode(records));
 
         fetched.firstBatch().ensureValid();
-        assertThat(fetched.records()).map(SimpleRecord::new).containsExactly(sent);
+        assertThat(fetched.records()).map(SimpleRecord::new).isEqualTo(expected);
     }
 
     @Test
@@ -109,7 +118,7 @@ final class ProducedBatchTest {
 
         assertThat(sent.records()).map(one -> one.timestamp()).isEqualTo(timestamps);
         assertThat(sent.firstBatch().maxTimestamp()).isEqualTo(7);
-        assertThat(stored(sent, true))
+        assertThat(stored(sent))
                 .map(value -> Envelope.parseFrom(value.asByteBuffer()).getTimestampMillis())
                 .isEqualTo(timestamps);
     }

@@ -3,7 +3,6 @@ package proglog.named;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALL;
 import static proglog.named.v1.RuleEntry.Operation.OPERATION_ALTER;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_CLUSTER;
-import static proglog.named.v1.RuleEntry.Resource.RESOURCE_PASSWORD_HASHES;
 import static proglog.named.v1.RuleEntry.Resource.RESOURCE_TOPIC;
 
 import java.util.Optional;
@@ -21,7 +20,6 @@ final class RuleChecks {
 
     private static final String STAR = Permission.ANY_NAME;
     private static final String ANONYMOUS = "ANONYMOUS";
-    private static final int MAX_NAME_OF_REGISTRY_FORMAT = 255;
 
     private RuleChecks() {}
 
@@ -56,20 +54,6 @@ final class RuleChecks {
         if (!holds) {
             throw new IllegalArgumentException(problem);
         }
-    }
-
-    /// Whether nodes that do not read [ClusterFormat#DENIALS] would misread the valid `rule`.
-    static boolean needsDenialsFormat(RuleEntry rule) {
-        return rule.getDenies()
-                || Rule.of(rule).map(Rule::isLimited).orElse(true)
-                || !Permission.exists(rule.getResource(), rule.getOperation())
-                || rule.getResource() == RESOURCE_PASSWORD_HASHES
-                || rule.getOperation() == Operation.OPERATION_CLUSTER_ACTION
-                || (rule.getResource() == RESOURCE_CLUSTER
-                        && rule.getOperation() == Operation.OPERATION_DELETE)
-                || (rule.getIsPrefix() && !Permission.hasNames(rule.getResource()))
-                || Math.max(rule.getName().length(), rule.getPrincipal().length())
-                        > MAX_NAME_OF_REGISTRY_FORMAT;
     }
 
     /// What the author of the valid `rule` may not expect.

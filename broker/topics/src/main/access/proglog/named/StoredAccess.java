@@ -180,15 +180,6 @@ public final class StoredAccess {
     /// Stores those of `rules` that are not stored yet, all or none.
     public AccessChanged add(List<RuleEntry> rules, Subject caller) {
         rules.forEach(RuleChecks::requireValid);
-        if (rules.stream().map(RuleEntry::getHost).anyMatch(Network::isCidr)) {
-            editor.get().use(ClusterFormat.NETWORKS, "a rule for a network", Deadline.never());
-        } else if (rules.stream().anyMatch(RuleChecks::needsDenialsFormat)) {
-            editor.get()
-                    .use(
-                            ClusterFormat.DENIALS,
-                            "a denial, a host, a distinguished name, or a new kind of permission",
-                            Deadline.never());
-        }
         AccessChanged changed =
                 edit(all -> {
                     Set<RuleEntry> union = new LinkedHashSet<>(all.getRulesList());

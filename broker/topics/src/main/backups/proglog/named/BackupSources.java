@@ -62,15 +62,6 @@ final class BackupSources implements MomentSearch.Cluster {
         this.own = own;
     }
 
-    /// Whether a node that is up cannot take part.
-    boolean hasEarlierVersion() {
-        return others().anyMatch(name ->
-                node.reports()
-                        .format(name)
-                        .filter(format -> format < ClusterFormat.MOMENTS)
-                        .isPresent());
-    }
-
     private Stream<String> others() {
         return node.reports().names().stream()
                 .filter(name -> !name.equals(node.name()) && !node.reports().isDown(name));

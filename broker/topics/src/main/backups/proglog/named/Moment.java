@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import proglog.BackgroundThread;
@@ -42,18 +41,15 @@ public final class Moment implements AutoCloseable {
                 BackgroundThread.repeat("logs-backup", BackupSources.RENEWAL, sources::renew);
     }
 
-    /// A moment during this call; empty if a node is of an earlier version.
-    static Optional<Moment> take(BackupSources sources, Runnable onProgress) {
-        if (sources.hasEarlierVersion()) {
-            return Optional.empty();
-        }
+    /// A moment during this call.
+    static Moment take(BackupSources sources, Runnable onProgress) {
         Moment moment = new Moment(sources);
         try {
             sources.renew();
             moment.pins = new MomentSearch(sources, MomentSearch.PATIENCE, onProgress).find();
             sources.keepOnly(moment.pins);
             moment.unread.addAll(moment.partitions().keySet());
-            return Optional.of(moment);
+            return moment;
         } finally {
             if (moment.pins.isEmpty()) {
                 moment.close();

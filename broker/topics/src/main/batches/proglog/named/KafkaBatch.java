@@ -19,9 +19,9 @@ import proglog.grpc.RejectedException;
 /// the array in which it arrived. A follower reads only the header, and a fetch returns the stored
 /// bytes. Only a reader of envelopes decompresses the batch again.
 ///
-/// The batch is converted to envelopes while some node cannot read Kafka's format, or if its
-/// records are not numbered from 0, because consumers would then compute wrong offsets. So is a
-/// batch with a timestamp before 1970, which nodes of earlier versions could not decompress.
+/// The batch is converted to envelopes if its records are not numbered from 0, because consumers
+/// would then compute wrong offsets. So is a batch with a timestamp before 1970, which nodes of
+/// earlier versions could not decompress.
 public final class KafkaBatch {
 
     /// The maximum weight of a batch: its decompressed bytes, plus 64 for each record. A reader of
@@ -53,8 +53,7 @@ public final class KafkaBatch {
     /// greatest timestamp in that header.
     ///
     /// @param limit of the records' weight, and so of the memory that the check takes
-    /// @param allNodesReadIt whether the partition may store the batch as it was sent
-    public static KafkaBatch validate(ByteBuffer sent, long limit, boolean allNodesReadIt) {
+    public static KafkaBatch validate(ByteBuffer sent, long limit) {
         KafkaHeader header = new KafkaHeader(sent.slice());
         boolean isRegular = true;
         long latest = KafkaHeader.NO_TIMESTAMP;
@@ -72,24 +71,19 @@ public final class KafkaBatch {
                 }
             }
             records.requireEnd();
-            if (header.isTransactional()
-                    && !(isRegular && allNodesReadIt)) { // envelopes name no transaction
+            if (header.isTransactional() && !isRegular) { // envelopes name no transaction
                 throw RejectionReason.INVALID_RECORD.exception(
                         "the records of a transactional batch must be numbered from 0 and have no"
-                                + " timestamp before 1970, and all nodes must be upgraded");
+                                + " timestamp before 1970");
             }
-            if (!(isRegular && allNodesReadIt) && records.weight() > ENTRY_WEIGHT) {
+            if (!isRegular && records.weight() > ENTRY_WEIGHT) {
                 throw RejectionReason.MESSAGE_TOO_LARGE.exception(
-                        "a batch may have %s bytes decompressed %s; lower batch.size"
-                                .formatted(
-                                        ENTRY_WEIGHT,
-                                        isRegular
-                                                ? "until all nodes are upgraded and have been seen"
-                                                : "with timestamps before 1970, or records not"
-                                                        + " numbered from 0"));
+                        ("a batch may have %s bytes decompressed with timestamps before 1970, or"
+                                        + " records not numbered from 0; lower batch.size")
+                                .formatted(ENTRY_WEIGHT));
             }
             header.normalize(latest);
-            return new KafkaBatch(header.batch(), records, isRegular && allNodesReadIt);
+            return new KafkaBatch(header.batch(), records, isRegular);
         }
     }
 

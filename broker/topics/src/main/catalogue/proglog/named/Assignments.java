@@ -27,7 +27,7 @@ final class Assignments {
         return !partition.getFirstLeader().isEmpty();
     }
 
-    /// The new `partition`, born with its preferred leader. That needs [ClusterFormat#BIRTHS].
+    /// The new `partition`, born with its preferred leader.
     static LogState born(LogState partition) {
         return partition.toBuilder().setFirstLeader(partition.getCopies(0).getNode()).build();
     }

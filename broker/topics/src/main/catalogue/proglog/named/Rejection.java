@@ -3,8 +3,8 @@ package proglog.named;
 import io.grpc.Status;
 import proglog.grpc.RejectedException;
 
-/// A reason for which a leader rejects a batch. Nodes of an earlier version send and match only the
-/// text, so neither the code nor the text may change. Immutable.
+/// A reason for which a leader rejects a batch. Nodes match the code, so it must not change.
+/// Immutable.
 record Rejection(String code, String text) {
 
     static final Rejection UNEXPECTED_END =
@@ -30,8 +30,6 @@ record Rejection(String code, String text) {
 
     /// Whether an append has failed for this reason, on this node or on the leader.
     boolean caused(IllegalArgumentException failure) {
-        return RejectedException.reasonOf(failure)
-                .map(code::equals)
-                .orElseGet(() -> String.valueOf(failure.getMessage()).contains(text));
+        return RejectedException.reasonOf(failure).filter(code::equals).isPresent();
     }
 }

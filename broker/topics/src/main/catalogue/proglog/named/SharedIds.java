@@ -70,8 +70,8 @@ record SharedIds(Map<Long, SortedSet<String>> names, Set<Long> former) {
     private static String advice(long id, SortedSet<String> partitions) {
         return ("the partitions %1$s have the same id %2$s, which an earlier version gave them, so"
                         + " they may have overwritten each other's records. This node does not"
-                        + " serve them, and keeps the files in logs/%2$s*. Upgrade all nodes, and"
-                        + " delete one of the topics with `proglog topic delete`. The other one is"
+                        + " serve them, and keeps the files in logs/%2$s*. Delete"
+                        + " one of the topics with `proglog topic delete`. The other one is"
                         + " then served again, and the files of the deleted one are set aside")
                 .formatted(
                         partitions.stream().collect(Collectors.joining("' and '", "'", "'")),

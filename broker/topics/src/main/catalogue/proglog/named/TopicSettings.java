@@ -66,7 +66,7 @@ record TopicSettings(LogState partition) {
                 : Long.MAX_VALUE;
     }
 
-    /// The [ClusterFormat] that a node must read to have a replica.
+    /// The [ClusterFormat] that these settings have given the catalogue.
     int format() {
         return compacts() || usesAppendTime() ? ClusterFormat.SETTINGS : 0;
     }

@@ -9,16 +9,13 @@ import proglog.named.v1.NodeReport;
 /// Where Kafka's clients reached each node when it was last up. Thread-safe.
 final class BrokerAddresses {
 
-    /// The listener of `kafka-port`, which is all that a node of an earlier version has.
-    static final String UNNAMED = "KAFKA_PORT";
-
     /// The label of the warning that a node cannot be reached as it advertises.
     static final String UNREACHABLE = "unreachable";
 
     private final Map<String, Reported> nodes = new ConcurrentHashMap<>();
     private volatile List<ListenerReport> own = List.of();
 
-    /// @param address the one that a node of an earlier version reads; empty without listeners
+    /// @param address that of one listener; empty without listeners
     record Reported(String address, List<ListenerReport> listeners) {
 
         static final Reported NONE = new Reported("", List.of());
@@ -42,20 +39,7 @@ final class BrokerAddresses {
                 node,
                 report.getKafkaAddr().isEmpty()
                         ? Reported.NONE
-                        : new Reported(report.getKafkaAddr(), listeners(report)));
-    }
-
-    private static List<ListenerReport> listeners(NodeReport report) {
-        if (report.getKafkaListenersCount() > 0) {
-            return report.getKafkaListenersList();
-        }
-        boolean isOpen = report.getCommonConfigOrDefault("kafka-plaintext", "").equals("true");
-        return List.of(
-                ListenerReport.newBuilder()
-                        .setName(UNNAMED)
-                        .setProtocol(isOpen ? "PLAINTEXT_WITHOUT_ACL" : "SSL_OR_SASL_SSL")
-                        .setAddress(report.getKafkaAddr())
-                        .build());
+                        : new Reported(report.getKafkaAddr(), report.getKafkaListenersList()));
     }
 
     Reported of(String node) {

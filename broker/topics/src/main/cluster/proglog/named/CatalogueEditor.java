@@ -163,7 +163,9 @@ record CatalogueEditor(
                 if (change.isEmpty()) {
                     return all;
                 }
-                Change authorized = authorized(change.get(), all);
+                Change raised = raised(change.get(), all);
+                gate.admit(raised); // the leader's gate may know less than this node's
+                Change authorized = authorized(raised, all);
                 mayHaveChanged = true;
                 hasApplied = send(authorized, deadline);
             } catch (CommitLogException failure) {
@@ -175,6 +177,13 @@ record CatalogueEditor(
                 }
             }
         }
+    }
+
+    // A new cluster stores nothing at its start, so its first change brings the format.
+    private static Change raised(Change change, CatalogueState all) {
+        return Math.max(all.getFormat(), change.getFormat()) < ClusterFormat.OLDEST
+                ? change.toBuilder().setFormat(ClusterFormat.OLDEST).build()
+                : change;
     }
 
     // The rules that the check sees are no older than those of `all`.
@@ -234,7 +243,7 @@ record CatalogueEditor(
                             .storeClaims(Claims.newBuilder().addAllClaims(all).build());
             var _ = current(Deadline.never());
         } catch (StatusRuntimeException _) {
-            // The leader is of an earlier version, gone or slow. A repeated claim does nothing.
+            // The leader is gone or slow. A repeated claim does nothing.
             store(all);
         }
     }
@@ -258,9 +267,6 @@ record CatalogueEditor(
         before.getLogsMap().values().stream()
                 .filter(partition -> !after.containsLogs(partition.getName()))
                 .forEach(change::addDelete);
-        if (after.getFormat() > before.getFormat()) {
-            change.setFormat(after.getFormat());
-        }
         return (addsReplica || isOfTopic ? change.setPlacement(before.getPlacement()) : change)
                 .build();
     }
@@ -272,7 +278,6 @@ record CatalogueEditor(
             propose(change, deadline);
             return true;
         }
-        gate.admit(change); // a leader of an earlier version does not ask its own
         ClusterNode leader =
                 now.leader().orElseThrow(() -> new LogUnavailableException("no node leads"));
         try {

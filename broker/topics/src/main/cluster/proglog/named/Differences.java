@@ -22,7 +22,8 @@ record Differences(NavigableMap<String, NodeReport> reports) {
     /// What differs on `node`: a sentence for each name of a file or setting.
     SortedMap<String, String> of(String node) {
         SortedMap<String, String> found = new TreeMap<>();
-        values(reports.getOrDefault(node, NodeReport.getDefaultInstance()))
+        reports.getOrDefault(node, NodeReport.getDefaultInstance())
+                .getCommonConfigMap()
                 .forEach((name, own) -> {
                     Map.Entry<String, List<String>> usual = prevailing(name);
                     if (!usual.getKey().equals(own)) {
@@ -33,21 +34,11 @@ record Differences(NavigableMap<String, NodeReport> reports) {
         return found;
     }
 
-    // A node of an earlier version lacks all listeners but that of kafka-port, and cannot say so.
-    private static Map<String, String> values(NodeReport report) {
-        Map<String, String> values = report.getCommonConfigMap();
-        if (values.containsKey("kafka-port") && !values.containsKey("kafka-listeners")) {
-            values = new TreeMap<>(values);
-            values.put("kafka-listeners", "not set");
-        }
-        return values;
-    }
-
     // The cluster's value for `name`, and the nodes that have it.
     private Map.Entry<String, List<String>> prevailing(String name) {
         Map<String, List<String>> byValue = new TreeMap<>();
         reports.forEach((node, report) ->
-                Optional.ofNullable(values(report).get(name))
+                Optional.ofNullable(report.getCommonConfigMap().get(name))
                         .ifPresent(value ->
                                 byValue.computeIfAbsent(value, _ -> new ArrayList<>()).add(node)));
         Comparator<List<String>> weight =

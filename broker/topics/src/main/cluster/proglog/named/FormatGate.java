@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import proglog.LogUnavailableException;
 import proglog.ShellCommand;
+import proglog.named.NodeStatuses.Response;
 import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Change;
 import proglog.named.v1.Registry;
@@ -24,9 +25,14 @@ import proglog.named.v1.Registry;
 /// | has a replica | its replicas have moved |
 /// | is in the registry | an operator drains it, or the registry drops it after a day |
 /// | has only reported | an operator drains it, or it has been silent for five minutes |
+///
+/// No partition opens before the cluster uses [ClusterFormat#OLDEST], so a node that is down holds
+/// that format back only if it is known to be older. Any other stops at the format's first entry if
+/// it returns with an older version.
 final class FormatGate {
 
     private static final Duration RESTART = Duration.ofMinutes(5);
+    private static final String RESTART_ALL = "stop all nodes, and start the new version on all";
 
     private final Catalogue catalogue;
     private final NodeStatuses reports;
@@ -53,25 +59,70 @@ final class FormatGate {
                 || (!reports.nodes().isEmpty() && lagging(format).isEmpty());
     }
 
-    /// Rejects `change` if it needs a format that the cluster may not use.
+    /// Rejects `change` if it raises the format to one that the cluster may not use. It may ask the
+    /// nodes first, for a second at most.
     void admit(Change change) {
-        int format = ClusterFormat.of(change);
-        if (format > catalogue.state().getFormat()) {
-            require(format, "data of format " + format);
+        int format = change.getFormat();
+        if (format <= catalogue.state().getFormat()) {
+            return;
+        }
+        if (format > ClusterFormat.OLDEST) {
+            require(format);
+        } else if (!mayUse(ClusterFormat.OLDEST)) {
+            Map<String, Response> responses = reports.askMembers();
+            // The change may be the one by which an operator gives an older node up.
+            requireNoneOlder(RegistryChanges.after(registry(), change.getRegistry(), 0));
+            responses.forEach(this::requireReportedOrDown);
+            if (2 * responses.values().stream().filter(one -> one.report().isPresent()).count()
+                    <= responses.size()) {
+                throw new LogUnavailableException(
+                        "a majority of the nodes has not reported its format yet");
+            }
         }
     }
 
-    /// Fails unless the cluster may use `format`. Asks the nodes first, for a second at most.
-    ///
-    /// @param what needs the format, for the message
-    void require(int format, String what) {
+    private void requireNoneOlder(Registry registry) {
+        formats(registry)
+                .forEach((node, format) -> {
+                    if (format != NodeStatuses.UNKNOWN_FORMAT && format < ClusterFormat.OLDEST) {
+                        throw Rejection.failedPrecondition(tooOld(node, format));
+                    }
+                });
+    }
+
+    /// What to tell an operator of a `node` whose `format` is below [ClusterFormat#OLDEST].
+    static String tooOld(String node, int format) {
+        return "%s has format %s, and this version runs only beside format %s or later: %s"
+                .formatted(node, format, ClusterFormat.OLDEST, RESTART_ALL);
+    }
+
+    private void requireReportedOrDown(String node, Response response) {
+        if (reports.format(node).isPresent()) {
+            return;
+        }
+        if (response.status().getCode() == Status.Code.UNIMPLEMENTED) {
+            throw Rejection.failedPrecondition(
+                    "%s is still starting, or its version has no topics; in that case, %s"
+                            .formatted(node, RESTART_ALL));
+        }
+        if (response.isLate() && !reports.isDown(node)) {
+            throw new LogUnavailableException("%s has not reported its format yet".formatted(node));
+        }
+    }
+
+    private Registry registry() {
+        return catalogue.state().getRegistry();
+    }
+
+    // Asks the nodes first, for a second at most.
+    private void require(int format) {
         if (mayUse(format)) {
             return;
         }
         var _ = reports.askAll(); // a node may have started a moment ago
         lagging(format)
                 .ifPresent(node -> {
-                    throw Rejection.failedPrecondition(obstacle(node, what));
+                    throw Rejection.failedPrecondition(obstacle(node, format));
                 });
     }
 
@@ -82,12 +133,13 @@ final class FormatGate {
                 .findFirst();
     }
 
-    private String obstacle(String node, String what) {
+    private String obstacle(String node, int format) {
         String problem =
                 reports.format(node).isPresent()
                         ? "is of an earlier version: upgrade all nodes"
                         : "does not say whether it is upgraded: all nodes must be up";
-        String obstacle = "%s %s before the cluster first stores %s".formatted(node, problem, what);
+        String obstacle =
+                "%s %s before the cluster first stores format %s".formatted(node, problem, format);
         if (reports.of(node).isPresent()) {
             return obstacle;
         }
@@ -104,12 +156,15 @@ final class FormatGate {
     /// The format of each node that counts, by name; [NodeStatuses#UNKNOWN_FORMAT] if it has
     /// reported none. Once the cluster uses the newest format, only the voters are of interest.
     Map<String, Integer> formats() {
+        return formats(registry());
+    }
+
+    private Map<String, Integer> formats(Registry registry) {
         CatalogueState all = catalogue.state();
         Map<String, Integer> formats = new TreeMap<>(reports.formatsOfAll());
         if (all.getFormat() >= ClusterFormat.OWN) {
             return formats;
         }
-        Registry registry = all.getRegistry();
         Stream<String> recent =
                 reports.withFormat().stream().filter(name -> !reports.isSilentFor(name, restart));
         Stream<String> staying =
@@ -137,31 +192,5 @@ final class FormatGate {
             holders = last;
         }
         return last.names();
-    }
-
-    /// Fails unless the cluster may use format 0. A node from before it sends no reports, and would
-    /// misread a command, or stop at it.
-    void requireTopics() {
-        if (catalogue.isInUse()) {
-            return;
-        }
-        reports.askAll()
-                .forEach((name, response) -> {
-                    if (response.status().getCode() == Status.Code.UNIMPLEMENTED) {
-                        throw Rejection.failedPrecondition(
-                                "%s is of an earlier version, or still starting: upgrade all nodes first"
-                                        .formatted(name));
-                    }
-                    if (response.isLate()) { // which the client retries
-                        throw new LogUnavailableException(
-                                "%s has not said yet whether it is upgraded: until the cluster has had a topic, all nodes must be up for this"
-                                        .formatted(name));
-                    }
-                    if (response.report().isEmpty()) {
-                        throw Rejection.failedPrecondition(
-                                "%s does not say whether it is upgraded: until the cluster has had a topic, all nodes must be up for this"
-                                        .formatted(name));
-                    }
-                });
     }
 }

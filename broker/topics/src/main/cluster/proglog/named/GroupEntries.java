@@ -3,32 +3,19 @@ package proglog.named;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import proglog.Deadline;
 import proglog.named.Holdings.Claim;
 import proglog.named.v1.GroupEntry;
 import proglog.named.v1.Registry;
 
 /// Changes the settings of consumer groups. They are in the registry, because any node serves them,
 /// and because they outlast their group, as in Kafka. Thread-safe.
-record GroupEntries(RegistryEditor registry) {
+final class GroupEntries {
 
     static final int MAX_GROUPS = 5000;
 
-    /// Returns `all` after `change` has edited the chosen settings of `group`. Unless it
-    /// `onlyChecks`, it first makes the cluster use the format for that.
-    Registry configured(
-            Registry all,
-            String group,
-            String principal,
-            Consumer<Map<String, String>> change,
-            boolean onlyChecks) {
-        Registry after = changed(all, group, principal, change);
-        if (!onlyChecks && after.containsGroups(group)) {
-            registry.use(ClusterFormat.GROUP_SETTINGS, "the settings of a group", Deadline.never());
-        }
-        return after;
-    }
+    private GroupEntries() {}
 
+    /// Returns `all` after `change` has edited the chosen settings of `group`.
     static Registry changed(
             Registry all, String group, String principal, Consumer<Map<String, String>> change) {
         GroupEntry.Builder entry =

@@ -131,7 +131,7 @@ final class NodeStatuses {
         for (ClusterNode node : nodes) {
             if (node.name().equals(self)) {
                 poll(node, true);
-            } else if (of(node.name()).filter(its -> its.getEpoch() != 0).isPresent()) {
+            } else if (of(node.name()).isPresent()) {
                 notices.take(node.name(), true, () -> calls.announce(node, patience));
             }
         }
@@ -140,8 +140,24 @@ final class NodeStatuses {
     /// Asks all nodes for a detailed report, and waits for a limited time.
     Map<String, Response> askAll() {
         nodes = cluster.nodes();
+        return joined(nodes, node -> calls.askInDetail(node, DETAILED));
+    }
+
+    /// Asks the [#members] for an ordinary report, even if this node does not poll them, and waits
+    /// for a limited time.
+    Map<String, Response> askMembers() {
+        return joined(members(), node -> calls.ask(node, DETAILED));
+    }
+
+    /// The same, but stores nothing: a node that does not poll would never learn that one has left.
+    Map<String, Response> peekAtMembers() {
+        return joined(members(), node -> calls.peek(node, DETAILED));
+    }
+
+    private static Map<String, Response> joined(
+            List<ClusterNode> nodes, Function<ClusterNode, CompletableFuture<Response>> call) {
         Map<String, CompletableFuture<Response>> pending = new TreeMap<>();
-        nodes.forEach(node -> pending.put(node.name(), calls.askInDetail(node, DETAILED)));
+        nodes.forEach(node -> pending.put(node.name(), call.apply(node)));
         Map<String, Response> responses = new TreeMap<>();
         pending.forEach((name, response) -> responses.put(name, response.join()));
         return responses;

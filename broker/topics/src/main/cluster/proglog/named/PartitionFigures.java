@@ -42,12 +42,7 @@ public final class PartitionFigures {
 
     /// Whether fewer replicas are in sync than `partition` should have.
     public static boolean isUnderReplicated(LogInfo partition) {
-        return partition.hasMissing() // not from a server of an earlier version
-                ? partition.getMissing() > 0
-                : inSync(partition).size()
-                        < partition.getCopiesList().stream()
-                                .filter(replica -> replica.getRole() != CopyInfo.Role.ROLE_LEAVING)
-                                .count();
+        return partition.getMissing() > 0;
     }
 
     /// The offsets that the leader holds. Without a leader, a replica that is down may have more.

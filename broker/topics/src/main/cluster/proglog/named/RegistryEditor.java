@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import proglog.Deadline;
+import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Change;
 import proglog.named.v1.Registry;
 import proglog.named.v1.RegistryChange;
@@ -22,44 +23,29 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
         return editor.current(deadline).getRegistry();
     }
 
-    /// Whether all nodes read the registry, by their last reports. Does not block.
-    boolean isWritable() {
-        return editor.gate().mayUse(ClusterFormat.REGISTRY);
-    }
-
-    private boolean uses(int format) {
-        return editor.catalogue().state().getFormat() >= format;
-    }
-
     /// Records in the catalogue that the cluster uses `format`, so that no older node can join it.
-    /// Call this before the first write of that format. It is rejected until all nodes are
-    /// upgraded.
-    ///
-    /// @param what needs the format, for the message of that rejection
-    void use(int format, String what, Deadline deadline) {
-        if (uses(format)) {
-            return;
-        }
-        editor.gate().require(format, what);
+    /// Call this before the first write of that format. The [FormatGate] may reject it.
+    void use(int format, Deadline deadline) {
         var _ =
                 editor.converge(
                         "the format",
                         all ->
-                                Optional.of(
-                                                Change.newBuilder()
-                                                        .setRegistry(
-                                                                RegistryChange.newBuilder()
-                                                                        .setRevision(
-                                                                                all.getRegistry()
-                                                                                        .getRevision()))
-                                                        .setFormat(format)
-                                                        .build())
+                                Optional.of(raise(all, format))
                                         .filter(_ -> all.getFormat() < format),
                         deadline);
     }
 
+    // An empty change of the registry, which each version of that format applies.
+    private static Change raise(CatalogueState all, int format) {
+        return Change.newBuilder()
+                .setRegistry(
+                        RegistryChange.newBuilder().setRevision(all.getRegistry().getRevision()))
+                .setFormat(format)
+                .build();
+    }
+
     /// Edits the registry until `wanted` makes no more changes, and returns the result. So `wanted`
-    /// must be idempotent. It may throw. A change is rejected until all nodes are upgraded.
+    /// must be idempotent. It may throw.
     Registry edit(UnaryOperator<Registry> wanted, Deadline deadline) {
         return editor.converge(
                         "the registry",
@@ -90,12 +76,11 @@ record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
         var _ = edit(wanted, Deadline.never());
     }
 
-    private Optional<Change> change(Registry before, Registry after) {
+    private static Optional<Change> change(Registry before, Registry after) {
         RegistryChange change = RegistryChanges.between(before, after);
         if (RegistryChanges.isEmpty(change)) {
             return Optional.empty();
         }
-        editor.gate().require(ClusterFormat.REGISTRY, "users, rules or nodes");
         return Optional.of(Change.newBuilder().setRegistry(change).build());
     }
 

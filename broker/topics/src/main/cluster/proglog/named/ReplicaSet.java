@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import proglog.logs.v1.LogInfo;
 import proglog.named.v1.CopyReport;
@@ -144,18 +143,10 @@ record ReplicaSet(
     }
 
     /// `nodes` in the order in which their replicas should become candidates: a replica that lacks
-    /// entries would not be elected. An entry need not hold a record, but a node of an earlier
-    /// version counts only records, and all nodes must find the same order.
+    /// entries would not be elected.
     List<String> longestFirst(List<String> nodes) {
-        boolean haveIndexes =
-                nodes.stream()
-                        .map(this::report)
-                        .filter(CopyReport::getIsOpen)
-                        .allMatch(CopyReport::hasLastIndex);
-        ToLongFunction<CopyReport> length =
-                haveIndexes ? CopyReport::getLastIndex : CopyReport::getNext;
         return nodes.stream()
-                .sorted(Comparator.comparingLong(node -> -length.applyAsLong(report(node))))
+                .sorted(Comparator.comparingLong(node -> -report(node).getLastIndex()))
                 .toList();
     }
 

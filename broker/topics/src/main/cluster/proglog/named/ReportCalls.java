@@ -107,6 +107,12 @@ final class ReportCalls {
                 });
     }
 
+    /// Asks for a report, and stores none of it.
+    CompletableFuture<Response> peek(ClusterNode node, Duration timeout) {
+        ReportView view = new ReportView();
+        return response(report(node, view.request(false), timeout), view::add);
+    }
+
     private static CompletableFuture<Response> response(
             CompletableFuture<NodeReport> call,
             Function<NodeReport, Optional<ReportView.Update>> add) {
@@ -140,7 +146,7 @@ final class ReportCalls {
         return Status.fromThrowable(failure);
     }
 
-    /// Tells `node` that this node's report has changed. An earlier version rejects that.
+    /// Tells `node` that this node's report has changed.
     CompletableFuture<Proposed> announce(ClusterNode node, Duration timeout) {
         ReportNotice notice = ReportNotice.newBuilder().setNode(self).build();
         return call(node, timeout, (stub, response) -> stub.announceReport(notice, response));

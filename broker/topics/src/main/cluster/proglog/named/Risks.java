@@ -170,7 +170,7 @@ record Risks(ReplicaSet replicas, Collection<String> nodes, Map<String, String> 
             return Optional.empty();
         }
         return Optional.of(
-                "the partition has %s of the %s replicas that the cluster could hold, so one failure can stop it; it gets another one as soon as a further node is up, upgraded and below its max-log-copies"
+                "the partition has %s of the %s replicas that the cluster could hold, so one failure can stop it; it gets another one as soon as a further node is up and below its max-log-copies"
                         .formatted(count, possible));
     }
 

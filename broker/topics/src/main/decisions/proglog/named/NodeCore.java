@@ -21,8 +21,6 @@ import proglog.named.v1.NodeReport;
 /// the replica that has caused it. Not thread-safe.
 final class NodeCore {
 
-    private static final Duration ELECTION_POLL = Duration.ofMillis(50);
-    private static final Duration ELECTIONS = Duration.ofSeconds(3);
     private static final Duration RECOVERY_STALL = Duration.ofSeconds(20);
     private static final int FEW = 4;
 
@@ -47,10 +45,8 @@ final class NodeCore {
     private final SortedMap<Long, Lifecycle> replicas = new TreeMap<>();
     private boolean areAllDirty; // after an exception, by which they may have missed a change
     private long periodNanos; // when the next period begins
-    private long reportsPolledNanos;
     private int leaderless; // after the last event
     private int maxLeaderless; // since the candidates have last counted their turns
-    private long electionsNanos; // until then some elections have just begun
     private long recoveryNanos; // until then the node recovers
 
     /// @param replaceAfter how long a node that is not a voter may be silent before its replicas
@@ -115,9 +111,7 @@ final class NodeCore {
 
     /// When the next tick is due at the latest.
     long wakeNanos() {
-        return Math.min(
-                Math.min(periodNanos, electionPollNanos()),
-                Math.min(agenda.nextNanos(), chores.nextNanos()));
+        return Math.min(periodNanos, Math.min(agenda.nextNanos(), chores.nextNanos()));
     }
 
     Status status() {
@@ -139,11 +133,8 @@ final class NodeCore {
         }
         boolean isPeriod = view.now >= periodNanos;
         periodNanos = isPeriod ? view.after(Agenda.PERIOD) : periodNanos;
-        if (isPeriod || view.now >= electionPollNanos()) {
-            reportsPolledNanos = view.now;
-            if (!tick.isIdle()) {
-                node.act(new NodeAction.PollReports());
-            }
+        if (isPeriod && !tick.isIdle()) {
+            node.act(new NodeAction.PollReports());
         }
         if (agenda.takeAnnouncement()) {
             node.act(new NodeAction.Announce());
@@ -163,22 +154,11 @@ final class NodeCore {
         markDirty(replicas.keySet());
     }
 
-    // A node of an earlier version announces no change.
-    private long electionPollNanos() {
-        boolean isElecting =
-                !agenda.waitingCandidates().isEmpty()
-                        || (leaderless > 0 && view.now < electionsNanos);
-        return isElecting && view.reports.values().stream().anyMatch(one -> one.getEpoch() == 0)
-                ? reportsPolledNanos + ELECTION_POLL.toNanos()
-                : Long.MAX_VALUE;
-    }
-
     // The node recovers while many replicas lack a leader, unless their number stalls. With fewer
     // of them, the candidates' turns come before their alarms.
     private void countLeaderless() {
         int count = agenda.leaderlessCount();
         if (count != leaderless) {
-            electionsNanos = count > leaderless ? view.after(ELECTIONS) : electionsNanos;
             recoveryNanos = count > FEW ? view.after(RECOVERY_STALL) : 0;
             leaderless = count;
             maxLeaderless = Math.max(maxLeaderless, count);

@@ -57,9 +57,6 @@ final class ExpiryService extends ExpiryGrpc.ExpiryImplBase {
                 node.editor().current(deadline),
                 CallerPermissions.inCall(rules),
                 ExpiryGrpc.getSetHoldMethod());
-        if (time.isPositive()) {
-            node.registry().use(ClusterFormat.AGE_CLOCK, "a hold on deletion by age", deadline);
-        }
         long now = node.clock().millis();
         return hold(edit(node, clock -> clock.heldFor(time, now), deadline));
     }

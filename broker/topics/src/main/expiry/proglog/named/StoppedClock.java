@@ -31,7 +31,7 @@ public record StoppedClock(ConsensusConfig node) {
         return Catalogue.command(
                 Change.newBuilder()
                         .setStopsClockMillis(millis)
-                        .setFormat(ClusterFormat.AGE_CLOCK)
+                        .setFormat(ClusterFormat.ALLOCATED_IDS)
                         .build());
     }
 

@@ -121,7 +121,7 @@ public final class GroupStore {
         return raft.propose(term, CommandKind.command(CommandKind.GROUPS, change.toByteArray()));
     }
 
-    /// The same for a change of members. [Topics#useEpochGroups] must have succeeded.
+    /// The same for a change of members.
     public CompletableFuture<?> change(long term, Roster change) {
         return raft.propose(term, CommandKind.command(CommandKind.ROSTERS, change.toByteArray()));
     }

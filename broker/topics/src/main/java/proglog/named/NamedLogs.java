@@ -4,9 +4,6 @@ import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.ServerInterceptors;
-import io.grpc.ServerServiceDefinition;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -21,7 +18,6 @@ import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.LogRecord;
 import proglog.LogUnavailableException;
-import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Engine;
 import proglog.consensus.PeerNetwork;
@@ -63,17 +59,6 @@ public final class NamedLogs implements AutoCloseable {
                     catalogue,
                     () -> routes.isPresent() && isLoaded(),
                     () -> routes().node().registry());
-
-    /// Serves the files of a replica to other nodes, which reach it by [NamedLogs#files].
-    @FunctionalInterface
-    public interface Backups {
-
-        /// Serves nothing.
-        Backups NONE = (_, _) -> () -> ServerServiceDefinition.builder("none").build();
-
-        /// The service for the replica that keeps the files of `consensus` in `directory`.
-        BindableService serve(Consensus<?> consensus, Path directory) throws IOException;
-    }
 
     /// Starts without any partition, on a node without a zone.
     public NamedLogs() {
@@ -119,8 +104,7 @@ public final class NamedLogs implements AutoCloseable {
             ConsensusConfig config,
             int maxReplicas,
             Authorizer rules,
-            Telemetry telemetry,
-            Backups backups) {
+            Telemetry telemetry) {
         PeerNetwork nodes = parts.add(network.group(Routes.NODES_GROUP), PeerNetwork::close);
         NodeStatuses reports =
                 new NodeStatuses(
@@ -152,7 +136,6 @@ public final class NamedLogs implements AutoCloseable {
                         disk,
                         admission,
                         telemetry,
-                        backups::serve,
                         new AtomicReference<>(""),
                         new AtomicReference<>(Map.of()),
                         partition -> routes().groupPositions(partition),
@@ -350,14 +333,6 @@ public final class NamedLogs implements AutoCloseable {
     /// Decodes a record whose value is an envelope.
     public static ShownRecord opened(LogRecord envelope) {
         return EnvelopedLog.opened(envelope);
-    }
-
-    /// A channel to the [Backups] of `partition`; empty if the partition was deleted.
-    public Optional<Channel> files(LogInfo partition) {
-        return catalogue
-                .find(partition.getName())
-                .filter(found -> found.getId() == partition.getId())
-                .map(found -> to(found, Assignments.group(found)));
     }
 
     private Channel to(LogState partition, String group) {

@@ -17,9 +17,6 @@ import proglog.named.v1.LogState;
 /// [proglog.CommitLogException].
 public final class Topics {
 
-    /// The name of the listener of `kafka-port`.
-    public static final String UNNAMED_LISTENER = BrokerAddresses.UNNAMED;
-
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
 
     private final Routes routes;
@@ -61,10 +58,10 @@ public final class Topics {
         this.expiry = new Expiry(routes);
     }
 
-    /// Snapshots of all logs at one moment during this call, for a backup; empty if a node is of an
-    /// earlier version. Appends wait while the nodes take the last of those snapshots. `onProgress`
-    /// runs on this thread whenever the search has advanced, and may end it by throwing.
-    public Optional<Moment> moment(Runnable onProgress) {
+    /// Snapshots of all logs at one moment during this call, for a backup. Appends wait while the
+    /// nodes take the last of those snapshots. `onProgress` runs on this thread whenever the search
+    /// has advanced, and may end it by throwing.
+    public Moment moment(Runnable onProgress) {
         return Moment.take(new BackupSources(routes, pinned), onProgress);
     }
 
@@ -107,11 +104,10 @@ public final class Topics {
         return BrokerAddresses.isEncrypted(listener);
     }
 
-    /// Tells the other nodes this node's `listeners`. Those of an earlier version read only
-    /// `address`.
-    public void announce(String address, List<ListenerReport> listeners) {
+    /// Tells the other nodes this node's `listeners`, of which there is at least one.
+    public void announce(List<ListenerReport> listeners) {
         node.reports().addresses().announce(listeners);
-        node.kafkaAddress().set(address);
+        node.kafkaAddress().set(listeners.getFirst().getAddress());
         node.reports().poll(); // an idle node knows no members, and so could not store its id
         node.link().wakeUp();
     }
@@ -260,18 +256,6 @@ public final class Topics {
     /// Whether the cluster has a partition of consumer groups.
     public boolean hasGroups() {
         return node.catalogue().find(PartitionNames.GROUPS).isPresent();
-    }
-
-    /// Records that the cluster stores groups of the consumer protocol of KIP-848. The first call
-    /// is rejected until all nodes are upgraded.
-    public void useEpochGroups(Deadline deadline) {
-        node.registry()
-                .use(ClusterFormat.EPOCH_GROUPS, "groups with group.protocol=consumer", deadline);
-    }
-
-    /// The same for groups that have members of both protocols.
-    public void useMixedGroups(Deadline deadline) {
-        node.registry().use(ClusterFormat.MIXED_GROUPS, "a group with both protocols", deadline);
     }
 
     /// The consumer groups, if this node is the group coordinator.

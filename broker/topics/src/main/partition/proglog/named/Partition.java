@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
@@ -44,7 +43,6 @@ public final class Partition implements CommitLog {
     private final ReplicatedLog log;
     private final ReplicaState state;
     private final Supplier<TopicSettings> settings;
-    private final IntPredicate allReadFormat;
     private final StartOffset start;
     private final Traffic traffic;
     private final CommitLog metered;
@@ -66,16 +64,14 @@ public final class Partition implements CommitLog {
     Partition(
             ReplicatedLog log,
             ReplicaState state,
-            IntPredicate allReadFormat,
             Supplier<TopicSettings> settings,
             Telemetry telemetry) {
         this.settings = settings;
-        this.allReadFormat = allReadFormat;
         this.log = log;
         this.traffic = new Traffic(telemetry.meter());
         this.metered = MeteredLog.over(log, telemetry, traffic);
         this.state = state;
-        this.start = new StartOffset(state, () -> allReadFormat.test(ClusterFormat.SETTINGS));
+        this.start = new StartOffset(state);
         this.takeover = new Takeover(log.consensus());
     }
 
@@ -85,7 +81,7 @@ public final class Partition implements CommitLog {
     public KafkaBatch validate(ByteBuffer sent, long maxWeight, ObjIntConsumer<String> faults) {
         TopicRules rules = rules();
         rules.requireFits(sent);
-        KafkaBatch batch = KafkaBatch.validate(sent, maxWeight, takesKafkaBatches());
+        KafkaBatch batch = KafkaBatch.validate(sent, maxWeight);
         rules.check(batch, faults);
         return batch;
     }
@@ -304,11 +300,6 @@ public final class Partition implements CommitLog {
     /// The replicated log below this partition, which applies no rule of the topic.
     public ReplicatedLog log() {
         return log;
-    }
-
-    /// Whether all nodes read a [KafkaBatch] as it was sent, or the partition has one already.
-    public boolean takesKafkaBatches() {
-        return state.hasKafkaBatches() || allReadFormat.test(ClusterFormat.KAFKA_BATCHES);
     }
 
     /// The offset below which records are compacted.

@@ -43,7 +43,7 @@ import proglog.named.v1.ProducerEpoch;
 ///
 /// ```text
 ///   snapshot:  | section 4 | the further sections, by their kind | the log's own state |
-///   section 4: | the latest producers | time index | all producers | has Kafka batches: 1 |
+///   section 4: | the latest producers | time index | all producers | unused: 1 |
 /// ```
 ///
 /// Earlier versions read section 4 only up to the time index.
@@ -72,7 +72,6 @@ final class ReplicaState implements LogExtension {
     private volatile AgeClock ageClock = AgeClock.RUNNING; // the same
     private volatile long reachedMillis = Long.MAX_VALUE; // the same; later times expire nothing
     private volatile long trimmed; // written by trimTo
-    private volatile boolean hasKafkaBatches; // written by the apply thread
 
     ReplicaState(LogState partition, DiskAdmission disk) {
         this.disk = disk;
@@ -253,9 +252,6 @@ final class ReplicaState implements LogExtension {
                 sequences.applied(stamp, offsets, batch.timeMillis(), holder);
             }
         }
-        if (batch.isPacked()) {
-            hasKafkaBatches = true;
-        }
         times.add(index, offsets, command.length(), latest);
         transactions.applied(offsets, transactionalProducer(batch));
         wake();
@@ -268,7 +264,7 @@ final class ReplicaState implements LogExtension {
         sequences.writeLatestTo(out);
         times.writeTo(out);
         sequences.writeTo(out);
-        out.writeBoolean(hasKafkaBatches);
+        out.writeBoolean(true);
         return new TreeMap<>(
                 Map.of(
                         CommandKind.PARTITION,
@@ -305,18 +301,12 @@ final class ReplicaState implements LogExtension {
         if (in.available() > 0) {
             sequences.readFrom(in);
         }
-        hasKafkaBatches = in.read() > 0;
         trimTo(first);
     }
 
     @Override
     public List<Bytes> unpack(Bytes packed, int from) {
         return KafkaBatch.unpack(packed, from);
-    }
-
-    /// Whether the partition has ever stored a [KafkaBatch] as it was sent.
-    boolean hasKafkaBatches() {
-        return hasKafkaBatches;
     }
 
     /// The engine itself. A proposal made through it bypasses the checks of [#admit].

@@ -3,7 +3,6 @@ package proglog.named;
 import com.google.common.primitives.Longs;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import proglog.BackgroundFailures;
 import proglog.BackgroundThread;
@@ -15,24 +14,17 @@ import proglog.OffsetRange;
 /// replicas and never goes back with a new leader. Thread-safe.
 ///
 /// The leader proposes what its retention would delete, and the replicas delete what was trimmed. A
-/// replica deletes by itself only if its disk is full, or while some node is of an earlier version.
-/// If such a replica leads, it trims the partition up to its own first record.
+/// replica deletes by itself only if its disk is full. If such a replica leads, it trims the
+/// partition up to its own first record.
 final class StartOffset {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final ReplicaState state;
-    private final BooleanSupplier allReadTrims;
     private final AtomicBoolean isAdvancing = new AtomicBoolean();
 
-    StartOffset(ReplicaState state, BooleanSupplier allReadTrims) {
+    StartOffset(ReplicaState state) {
         this.state = state;
-        this.allReadTrims = allReadTrims;
-    }
-
-    /// Whether the partition may be trimmed.
-    boolean isReplicated() {
-        return state.trimmed() > 0 || allReadTrims.getAsBoolean();
     }
 
     /// Fails with an `IllegalArgumentException` if a client may not trim a partition with
@@ -42,11 +34,6 @@ final class StartOffset {
             throw new IllegalArgumentException(
                     "the topic keeps the latest record of each key: set"
                             + " cleanup.policy=compact,delete to trim it");
-        }
-        if (!isReplicated()) {
-            throw new IllegalArgumentException(
-                    "a node is of an earlier version, or has not been seen: upgrade and start all"
-                            + " nodes to trim a partition");
         }
     }
 
@@ -66,7 +53,7 @@ final class StartOffset {
 
     /// Returns `held` once no later leader can have a lower first offset.
     OffsetRange confirm(OffsetRange held, Deadline deadline) {
-        if (deleted(held) > state.trimmed() && isReplicated()) {
+        if (deleted(held) > state.trimmed()) {
             raise(state.engine().leadership().term(), held.first(), deadline);
         }
         return held;
@@ -85,9 +72,7 @@ final class StartOffset {
     /// Whether [#advance] has anything to do.
     boolean isDue(LongSupplier compacted) {
         try {
-            return state.engine().leadership().isSelf()
-                    && wanted(compacted) > state.trimmed()
-                    && isReplicated();
+            return state.engine().leadership().isSelf() && wanted(compacted) > state.trimmed();
         } catch (CommitLogException failure) {
             BackgroundFailures.report("log-trim", failure);
             return false;

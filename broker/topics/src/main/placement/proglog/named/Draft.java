@@ -65,11 +65,9 @@ final class Draft implements Edit.Target {
         return !now.isEmpty() && now.getFirst().getId() == first.getId() ? now : List.of();
     }
 
-    /// Deletes that [#topic], and returns its partitions.
-    List<LogState> delete(LogState first) {
-        List<LogState> partitions = topic(first);
-        partitions.forEach(partition -> set(partition.getName(), Optional.empty()));
-        return partitions;
+    /// Deletes that [#topic].
+    void delete(LogState first) {
+        topic(first).forEach(partition -> set(partition.getName(), Optional.empty()));
     }
 
     private void set(String name, Optional<LogState> partition) {

@@ -110,7 +110,6 @@ record ExplicitAssignment(List<String> nodes) {
         if (placement.isDraining().test(node)) {
             throw invalid("%s is being emptied: choose another broker".formatted(node));
         }
-        placement.requireToRead(node, partition);
         if (!placement.hasRoom(node, partition)) {
             throw Rejection.failedPrecondition(
                     "%s has no room for '%s', because max-log-copies limits its replicas to %s: %s"

@@ -13,7 +13,6 @@ record Founding(Placement placement) {
     LogState of(LogState partition, int placed, int requested) {
         int wanted = Math.min(Assignments.REPLICATION_FACTOR, placement.nodes().size());
         if (placement.withRoom(partition).count() < wanted || wanted == 0) {
-            placement.nodes().forEach(node -> placement.requireToRead(node.name(), partition));
             throw noRoom(partition, placed, requested);
         }
         LogState.Builder founded = partition.toBuilder();

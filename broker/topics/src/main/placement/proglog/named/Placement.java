@@ -23,7 +23,6 @@ import proglog.named.v1.NodeReport;
 /// @param draft the catalogue, with the partitions that [#with] has added
 /// @param nodes all nodes of the cluster
 /// @param limit how many replicas a node may have, by its name
-/// @param format the [ClusterFormat] that a node reads, by its name
 /// @param zone of a node, by its name; empty if it has none
 /// @param isDraining whether a node gets replicas only for want of other nodes
 /// @param reports by the name of the node; empty for a node that does not respond
@@ -33,7 +32,6 @@ record Placement(
         List<ClusterNode> nodes,
         Predicate<String> isUp,
         ToIntFunction<String> limit,
-        ToIntFunction<String> format,
         UnaryOperator<String> zone,
         Predicate<String> isDraining,
         Function<String, Optional<NodeReport>> reports,
@@ -47,7 +45,6 @@ record Placement(
                 nodes,
                 hasReported,
                 limit,
-                format,
                 zone,
                 isDraining,
                 detailed::report,
@@ -234,7 +231,6 @@ record Placement(
                     "%s already has a replica of '%s': choose another node"
                             .formatted(node, partition.getName()));
         }
-        requireToRead(node, partition);
         if (!hasRoom(node, partition)) {
             throw Rejection.failedPrecondition(
                     ("%s has %s replicas, the maximum that its max-log-copies allows: raise that"
@@ -291,19 +287,7 @@ record Placement(
     Stream<ClusterNode> withRoom(LogState partition) {
         return nodes.stream()
                 .filter(node -> Assignments.on(partition, node.name()).isEmpty())
-                .filter(node -> reads(node.name(), partition) && hasRoom(node.name(), partition));
-    }
-
-    private boolean reads(String node, LogState partition) {
-        return format.applyAsInt(node) >= new TopicSettings(partition).format();
-    }
-
-    void requireToRead(String node, LogState partition) {
-        if (!reads(node, partition)) {
-            throw Rejection.failedPrecondition(
-                    "%s is too old for the settings of '%s': upgrade it"
-                            .formatted(node, partition.getName()));
-        }
+                .filter(node -> hasRoom(node.name(), partition));
     }
 
     // Consumers must be able to read the topics that have filled a cluster.

@@ -94,11 +94,6 @@ final class Rebalance {
 
     private BalancePlan.Node node(String name) {
         Optional<NodeReport> report = reports.report(name).filter(said -> !said.getIsStopping());
-        // The leader of an earlier version would not wait until a new replica is in sync.
-        if (report.filter(said -> !said.hasSpareBytes()).isPresent()) {
-            throw Rejection.failedPrecondition(
-                    "%s is of an earlier version: upgrade all nodes first".formatted(name));
-        }
         String zone = placement.zone().apply(name);
         if (without.contains(name)) {
             return new BalancePlan.Node(name, zone, 0, 0);

@@ -62,7 +62,9 @@ final class Readiness {
 
     private Optional<String> check() {
         if (!reconciler.isCurrent()) {
-            return Optional.of("this node has not loaded the catalogue yet");
+            return reconciler
+                    .formatObstacle()
+                    .or(() -> Optional.of("this node has not loaded the catalogue yet"));
         }
         CatalogueState all = node.catalogue().state();
         List<String> waiting = new ArrayList<>();

@@ -25,6 +25,7 @@ final class Reconciler {
     private final CoreLink link;
     private final OpenReplicas open = new OpenReplicas();
     private final OwnReport report;
+    private final FormatRaise raise;
     private final Registration registration;
     private final Reassignments reassignments;
     private final Steps steps;
@@ -39,9 +40,10 @@ final class Reconciler {
         this.node = node;
         this.link = node.link();
         this.report = new OwnReport(node, open);
+        this.raise = new FormatRaise(node);
         this.registration = new Registration(node);
         this.reassignments = new Reassignments(node);
-        this.steps = new Steps(node, open, registration, reassignments);
+        this.steps = new Steps(node, open, raise, registration, reassignments);
         int cpus = Runtime.getRuntime().availableProcessors();
         this.core = new NodeCore(node.name(), node.config().electionTimeout(), replaceAfter, cpus);
         node.reports().listen(this::reported);
@@ -49,6 +51,7 @@ final class Reconciler {
 
     // The core gets the latest report, whichever thread has stored or dropped it.
     private void reported(String name, Set<String> groups, long askedNanos) {
+        node.reports().of(name).ifPresent(its -> raise.reported(name, its));
         link.postLatest(() ->
                 new NodeEvent.Reported(
                         name, node.reports().of(name), groups, link.time(askedNanos)));
@@ -81,7 +84,8 @@ final class Reconciler {
         try {
             if (registryCheck.hasPassed() || !registration.hasId()) {
                 registryCheck = Deadline.after(Agenda.PERIOD);
-                return !node.isIdle() && registration.isDue(); // idle, it knows no members
+                // An idle node knows no members.
+                return raise.isDue() || (!node.isIdle() && registration.isDue());
             }
         } catch (RuntimeException failure) { // the replicas still need the tick
             BackgroundFailures.report("logs", failure);
@@ -165,6 +169,11 @@ final class Reconciler {
     /// Whether the node's catalogue has been current at some time since the node's start.
     boolean isCurrent() {
         return link.ofNode().isCurrent();
+    }
+
+    /// Why the catalogue is not [current][#isCurrent], if another node's format is the reason.
+    Optional<String> formatObstacle() {
+        return raise.obstacle();
     }
 
     NodeReport report(ReportRequest request) {

@@ -5,8 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import proglog.Deadline;
-import proglog.grpc.Failures;
-import proglog.named.v1.CatalogueState;
+import proglog.LogUnavailableException;
 import proglog.named.v1.Registry;
 
 /// Keeps the registry's entries of nodes: it stores the ids and slots of new brokers, and drops the
@@ -35,20 +34,16 @@ final class Registration {
 
     /// Whether the registry lacks something that this node may store.
     boolean isDue() {
-        CatalogueState all = node.catalogue().state();
-        return (node.isDraining().get() || !wanted(all.getRegistry()).equals(all.getRegistry()))
-                && node.registry().isWritable();
+        Registry known = node.registry().known();
+        return node.isDraining().get() || !wanted(known).equals(known);
     }
 
-    // A node of an earlier version ignores the slots, and its place could be another node's slot.
     private Registry wanted(Registry before) {
         Registry withIds = withIds(before);
         boolean lacksSlot =
                 withIds.getNodesMap().values().stream()
                         .anyMatch(entry -> entry.hasBrokerId() && !entry.hasProducerSlot());
-        return lacksSlot && node.gate().mayUse(ClusterFormat.ALLOCATED_IDS)
-                ? ProducerIds.withSlots(withIds, voters())
-                : withIds;
+        return lacksSlot ? ProducerIds.withSlots(withIds, voters()) : withIds;
     }
 
     private Registry withIds(Registry before) {
@@ -75,7 +70,7 @@ final class Registration {
         return reports.names();
     }
 
-    /// Stores that. A draining that began during the upgrade is only in this node's memory so far.
+    /// Stores that, and a draining that is only in this node's memory so far.
     void register() {
         try {
             List<String> draining = node.isDraining().get() ? List.of(node.name()) : List.of();
@@ -87,8 +82,9 @@ final class Registration {
             if (!draining.isEmpty()) {
                 node.isDraining().set(false);
             }
-        } catch (StatusRuntimeException failure) { // a node is of an earlier version
-            throw Failures.of(failure);
+        } catch (StatusRuntimeException rejection) { // by the format's gate; the caller retries
+            throw new LogUnavailableException(
+                    String.valueOf(rejection.getStatus().getDescription()), rejection);
         }
     }
 
@@ -117,17 +113,10 @@ final class Registration {
         }
         var _ =
                 deadline.atMost(FIRST_IDS)
-                        .poll(
-                                POLL_PERIOD,
-                                () -> BrokerIds.areStored(node.registry().known()) || isMixed());
+                        .poll(POLL_PERIOD, () -> BrokerIds.areStored(node.registry().known()));
         if (deadline.poll(POLL_PERIOD, () -> isAnnounced(node.name()))) {
             hasId = true;
         }
         return hasId;
-    }
-
-    private boolean isMixed() {
-        return node.gate().knownFormats().values().stream()
-                .anyMatch(format -> format < ClusterFormat.REGISTRY);
     }
 }

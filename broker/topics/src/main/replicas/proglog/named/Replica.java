@@ -115,7 +115,6 @@ final class Replica implements AutoCloseable {
                                             .withTelemetry(node.telemetry())),
                             ReplicatedLog::close);
             parts.add(group, PeerNetwork::close); // before the log, so that no new call reaches it
-            group.serve(node.backups().serve(log.consensus(), config.directory()));
             NodeEvent changed = new NodeEvent.RaftChanged(state.getId());
             parts.add(
                     log.consensus().listen(_ -> node.link().postOnce(changed)),
@@ -127,12 +126,7 @@ final class Replica implements AutoCloseable {
                     new Replica(
                             node,
                             state,
-                            new Partition(
-                                    log,
-                                    replicated,
-                                    node.gate()::mayUse,
-                                    node.settings(state),
-                                    node.telemetry()),
+                            new Partition(log, replicated, node.settings(state), node.telemetry()),
                             replicated,
                             parts.add(
                                     new Cleaner(
@@ -143,7 +137,7 @@ final class Replica implements AutoCloseable {
                                             Superseded.SLOTS),
                                     Cleaner::close),
                             parts);
-            opened.retention.start(opened.partition.start());
+            opened.retention.start();
             for (Values values : Values.values()) {
                 opened.serve(
                         values,
@@ -235,7 +229,7 @@ final class Replica implements AutoCloseable {
             retention.choose(now);
             configured = now;
         }
-        retention.update(partition.start());
+        retention.update();
         partition.start().advance(cleaner.retention()::expiredOffset);
     }
 

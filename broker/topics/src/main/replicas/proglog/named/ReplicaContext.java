@@ -1,7 +1,5 @@
 package proglog.named;
 
-import io.grpc.BindableService;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +10,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import proglog.consensus.ClusterNode;
-import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Engine;
 import proglog.consensus.PeerNetwork;
@@ -30,10 +27,9 @@ import proglog.storage.ExpiryClock;
 /// @param config of the default log
 /// @param maxReplicas how many replicas the node may have
 /// @param zone of the node; empty if it has none
-/// @param isDraining whether a rebalance empties the node, while the registry cannot say so
+/// @param isDraining whether a rebalance empties the node, which the registry does not say yet
 /// @param disk how much room there is for appends
 /// @param admission rejects the appends beyond that
-/// @param backups serves the files of a replica to other nodes
 /// @param kafkaAddress where clients reach the node's Kafka port; empty without one
 /// @param warnings the node's sentences for its reports, by the labels of the warnings
 /// @param groupPositions the positions of consumer groups in a partition
@@ -52,17 +48,11 @@ record ReplicaContext(
         DiskSpace disk,
         DiskAdmission admission,
         Telemetry telemetry,
-        FileServices backups,
         AtomicReference<String> kafkaAddress,
         AtomicReference<Map<String, String>> warnings,
         Function<LogState, Map<String, Long>> groupPositions,
         CoreLink link,
         ExpiryClock clock) {
-
-    /// Makes the service for the replica that keeps the files of `consensus` in `directory`.
-    interface FileServices {
-        BindableService serve(Consensus<?> consensus, Path directory) throws IOException;
-    }
 
     String name() {
         return config.self().name();
@@ -85,7 +75,7 @@ record ReplicaContext(
     }
 
     /// The settings of the topic of `partition`, as they change. The first partition has them for
-    /// sure: a node of an earlier version adds partitions without settings.
+    /// sure: an earlier version has added partitions without settings.
     Supplier<TopicSettings> settings(LogState partition) {
         String topic = PartitionNames.topic(partition.getName());
         return () -> new TopicSettings(catalogue().find(topic).orElse(partition));
@@ -98,7 +88,6 @@ record ReplicaContext(
                 reports.nodes(),
                 node -> reports.of(node).filter(report -> !report.getIsStopping()).isPresent(),
                 node -> reports.of(node).map(NodeReport::getMaxCopies).orElse(maxReplicas),
-                node -> reports.format(node).orElse(ClusterFormat.OWN),
                 reports::zone,
                 node ->
                         NodeEntries.isDraining(all.getRegistry(), node)

@@ -31,9 +31,9 @@ final class ReplicaRetention {
     }
 
     /// Lets the engine, which has started without limits, delete.
-    void start(StartOffset start) {
+    void start() {
         JRaftGroups.useClock(raft, node.clock());
-        awaitTrims(start);
+        state.cleaning().awaitTrims(true);
         changeEngine();
     }
 
@@ -43,7 +43,7 @@ final class ReplicaRetention {
     }
 
     /// Puts the limits of this moment in force.
-    void update(StartOffset start) {
+    void update() {
         AgeClock ages = node.catalogue().ageClock();
         long reached = node.clock().reached().toEpochMilli();
         policyEnd = chosen.nextChange(ages, reached);
@@ -51,7 +51,6 @@ final class ReplicaRetention {
         if (!state.policy().equals(retained)) {
             changeEngine();
         }
-        awaitTrims(start);
     }
 
     /// The time until the engine, the `cleaner` or a hold needs the replica awake.
@@ -71,16 +70,5 @@ final class ReplicaRetention {
         JRaftGroups.changeRetention(
                 raft, state.policy().applyTo(ReplicaContext.config(node.config(), id)));
         retained = state.policy();
-    }
-
-    // A leader of an earlier version trims nothing that expires.
-    private void awaitTrims(StartOffset start) {
-        int leadersFormat =
-                raft.leadership()
-                        .leader()
-                        .flatMap(leader -> node.reports().format(leader.name()))
-                        .orElse(ClusterFormat.OWN);
-        state.cleaning()
-                .awaitTrims(leadersFormat >= ClusterFormat.RETENTION_TRIMS && start.isReplicated());
     }
 }

@@ -41,6 +41,7 @@ final class Steps {
 
     private final ReplicaContext node;
     private final OpenReplicas open;
+    private final FormatRaise raise;
     private final Registration registration;
     private final Reassignments reassignments;
     private final ExecutorService forFiles = threads(); // a stop waits for these
@@ -49,10 +50,12 @@ final class Steps {
     Steps(
             ReplicaContext node,
             OpenReplicas open,
+            FormatRaise raise,
             Registration registration,
             Reassignments reassignments) {
         this.node = node;
         this.open = open;
+        this.raise = raise;
         this.registration = registration;
         this.reassignments = reassignments;
     }
@@ -152,6 +155,7 @@ final class Steps {
         switch (chore) {
             case LOAD -> {
                 var _ = node.editor().current(Deadline.after(LOAD));
+                raise.run();
                 if (!node.isIdle()) {
                     node.reports().poll(); // the list of nodes is current, too
                 }
@@ -161,7 +165,12 @@ final class Steps {
                 return new Step.Listed(ReplicaFiles.ids(node.data()));
             }
             case FETCH_CATALOGUE -> node.editor().catchUp(node.reports());
-            case REGISTER -> registration.register();
+            case REGISTER -> {
+                if (raise.isDue()) { // another node has made the first change, in an earlier format
+                    raise.run();
+                }
+                registration.register();
+            }
         }
         return DONE;
     }

@@ -314,7 +314,6 @@ final class Administration extends LogsGrpc.LogsImplBase {
         Calls.respond(
                 responses,
                 () -> {
-                    changes.requireAllUpgraded();
                     defaultLog.delete(request.getName());
                     return DeletePositionResponse.getDefaultInstance();
                 });

@@ -118,19 +118,17 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
     }
 
     private void endDraining(long cancellations, Deadline deadline) {
-        if (node.registry().isWritable()) {
-            var _ =
-                    node.registry()
-                            .edit(
-                                    now ->
-                                            NodeEntries.withoutDraining(now).toBuilder()
-                                                    .setCancellations(
-                                                            Math.max(
-                                                                    cancellations,
-                                                                    now.getCancellations()))
-                                                    .build(),
-                                    deadline);
-        }
+        var _ =
+                node.registry()
+                        .edit(
+                                now ->
+                                        NodeEntries.withoutDraining(now).toBuilder()
+                                                .setCancellations(
+                                                        Math.max(
+                                                                cancellations,
+                                                                now.getCancellations()))
+                                                .build(),
+                                deadline);
     }
 
     private static long cancellations(CatalogueState all) {
@@ -185,7 +183,7 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
         if (names.stream().allMatch(name -> NodeEntries.isDraining(registry.known(), name))) {
             return;
         }
-        if (registry.isWritable() && node.editor().cluster().commands().isPresent()) {
+        if (node.editor().cluster().commands().isPresent()) {
             var _ =
                     registry.edit(
                             now ->
@@ -198,7 +196,7 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
         }
     }
 
-    // Until all nodes read the registry, a draining node keeps that fact in its memory.
+    // With an engine that has no topics, a draining node keeps that fact in its memory.
     private void tell(Collection<String> names, boolean isDraining, Descriptions reports) {
         for (ClusterNode other : node.reports().nodes()) {
             Optional<Boolean> said = reports.report(other.name()).map(NodeReport::getIsDraining);

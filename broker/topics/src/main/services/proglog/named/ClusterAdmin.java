@@ -1,7 +1,6 @@
 package proglog.named;
 
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,11 +73,6 @@ public final class ClusterAdmin {
                         .withDeadlineAfter(CALL)
                         .describeQuorum(QuorumRequest.getDefaultInstance());
             } catch (StatusRuntimeException failure) {
-                if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                    throw Rejection.failedPrecondition(
-                            "the leader %s runs an earlier version: upgrade it, or use proglog servers"
-                                    .formatted(leader.name()));
-                }
                 if (!deadline.pause(PAUSE)) {
                     throw new LogUnavailableException(
                             "the leader %s does not respond; check it with proglog servers"

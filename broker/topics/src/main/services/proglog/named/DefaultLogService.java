@@ -74,8 +74,8 @@ final class DefaultLogService extends ClusterGrpc.ClusterImplBase {
                                 .withDeadlineAfter(Duration.ofNanos(nanos))
                                 .changePosition(change);
             } catch (StatusRuntimeException failure) {
-                boolean isOlder = failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
-                throw isOlder ? refused : Failures.of(failure);
+                boolean isStarting = failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+                throw isStarting ? refused : Failures.of(failure);
             }
         }
     }

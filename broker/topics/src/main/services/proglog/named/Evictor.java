@@ -1,6 +1,5 @@
 package proglog.named;
 
-import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -19,7 +18,6 @@ import proglog.BackgroundFailures;
 import proglog.BackgroundThread;
 import proglog.Deadline;
 import proglog.consensus.Consensus;
-import proglog.grpc.Failures;
 
 /// Proposes an [Eviction] in the partitions that this node leads, for the principal that holds the
 /// most of a partition's or of the node's memory for idempotent producers. Thread-safe.
@@ -62,7 +60,7 @@ final class Evictor {
 
     /// Begins a round of evictions, unless one runs or has just ended. Does not block.
     synchronized void makeRoom() {
-        if (nextRound.hasPassed() && routes.node().gate().mayUse(ClusterFormat.EVICTIONS)) {
+        if (nextRound.hasPassed()) {
             nextRound = Deadline.never();
             BackgroundThread.once("log-eviction", this::round);
         }
@@ -110,38 +108,21 @@ final class Evictor {
         return due;
     }
 
-    // A node of format 7 would ignore the principal, so beside one an eviction names none.
+    // After a failure, the next new producer tries again.
     private void evict(Target target) {
-        Deadline deadline = Deadline.after(REST);
         Replica replica = target.leader();
-        RegistryEditor registry = routes.node().registry();
-        boolean namesPrincipal = routes.node().gate().mayUse(ClusterFormat.SHARES);
-        try {
-            Consensus<?> raft = replica.log().consensus();
-            long term = raft.leadership().term();
-            Optional<Eviction> due =
-                    replica.replicated()
-                            .eviction(
-                                    clock.millis(),
-                                    namesPrincipal
-                                            ? OptionalInt.of(target.key())
-                                            : OptionalInt.empty());
-            if (due.isPresent()) {
-                registry.use(
-                        namesPrincipal ? ClusterFormat.SHARES : ClusterFormat.EVICTIONS,
-                        "evictions",
-                        deadline);
-                var _ = deadline.await(raft.propose(term, due.get().encode()));
-                logger.info(
-                        "'{}' lacks room for idempotent producers, and has evicted {} ones{} that"
-                                + " were idle below offset {}",
-                        replica.state().getName(),
-                        due.get().takesAll() ? "all" : "the short-lived",
-                        namesPrincipal ? " of one principal" : "",
-                        due.get().below());
-            }
-        } catch (StatusRuntimeException failure) { // the next new producer tries again
-            throw Failures.of(failure);
+        Consensus<?> raft = replica.log().consensus();
+        long term = raft.leadership().term();
+        Optional<Eviction> due =
+                replica.replicated().eviction(clock.millis(), OptionalInt.of(target.key()));
+        if (due.isPresent()) {
+            var _ = Deadline.after(REST).await(raft.propose(term, due.get().encode()));
+            logger.info(
+                    "'{}' lacks room for idempotent producers, and has evicted {} ones of one"
+                            + " principal that were idle below offset {}",
+                    replica.state().getName(),
+                    due.get().takesAll() ? "all" : "the short-lived",
+                    due.get().below());
         }
     }
 }

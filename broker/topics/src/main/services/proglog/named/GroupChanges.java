@@ -2,7 +2,6 @@ package proglog.named;
 
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -74,17 +73,9 @@ record GroupChanges(Routes routes, CallerPermissions permissions) {
     }
 
     private void send(LogState groups, Function<NodesGrpc.NodesBlockingStub, Proposed> call) {
-        try {
-            var _ =
-                    call.apply(
-                            NodesGrpc.newBlockingStub(routes.to(groups, Routes.NODES_GROUP))
-                                    .withDeadlineAfter(CatalogueEditor.PATIENCE));
-        } catch (StatusRuntimeException failure) {
-            throw failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                    ? Rejection.failedPrecondition(
-                            "the coordinator of the groups is of an earlier version: upgrade it, or"
-                                    + " use kafka-consumer-groups")
-                    : failure;
-        }
+        var _ =
+                call.apply(
+                        NodesGrpc.newBlockingStub(routes.to(groups, Routes.NODES_GROUP))
+                                .withDeadlineAfter(CatalogueEditor.PATIENCE));
     }
 }

@@ -98,11 +98,6 @@ record GroupListing(Routes routes, Permissions caller) {
                     .withDeadlineAfter(Duration.ofNanos(deadline.remainingNanos()))
                     .readGroups(query);
         } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                throw Rejection.failedPrecondition(
-                        "the group coordinator runs an earlier version: upgrade it, or use"
-                                + " kafka-consumer-groups");
-            }
             throw new LogUnavailableException(
                     "the consumer groups cannot be read: " + Reasons.of(failure.getStatus()));
         }

@@ -122,17 +122,6 @@ public final class ReplicaRoom {
                                 .formatted(topic(partition)));
     }
 
-    /// The principal for which a batch of `principal` counts now. Does not block.
-    public String counted(String principal) {
-        return counted(routes.node().gate(), principal);
-    }
-
-    // A replica of format 7 would remember the batch without its principal, so that a later
-    // eviction would take other batches there. Beside one, all batches count for no principal.
-    static String counted(FormatGate gate, String principal) {
-        return gate.mayUse(ClusterFormat.SHARES) ? principal : "";
-    }
-
     /// Why `producer` must wait; empty if that leader has room or knows it. Does not block.
     public Optional<String> obstacleToProducer(
             LogState partition, Partition led, long producer, String principal) {

@@ -119,12 +119,9 @@ public final class TopicBatch {
     /// @param principal in whose share a group's first setting counts
     public Supplier<?> configureGroup(
             String group, String principal, Consumer<Map<String, String>> change) {
-        GroupEntries entries = new GroupEntries(node.registry());
         return groups.add(
                 group,
-                draft ->
-                        draft.edit(all ->
-                                entries.configured(all, group, principal, change, onlyChecks)));
+                draft -> draft.edit(all -> GroupEntries.changed(all, group, principal, change)));
     }
 
     /// Deletes the topic that begins with `first`, and no later topic of its name.

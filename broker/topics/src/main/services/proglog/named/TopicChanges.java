@@ -92,11 +92,10 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
             throw Rejection.failedPrecondition("only a cluster with the engine jraft has topics");
         }
         refresh.run();
-        requireAllUpgraded();
         NodeStatuses reports = routes.node().reports();
-        if (routes.node().catalogue().state().getFormat() < ClusterFormat.ALLOCATED_IDS
-                && routes.node().gate().formats().containsValue(NodeStatuses.UNKNOWN_FORMAT)) {
-            var _ = reports.askAll(); // the catalogue allocates ids only once all formats are known
+        if (!routes.node().catalogue().isInUse()) { // so far the node may not have polled
+            reports.poll();
+            var _ = reports.askAll();
         }
         if (reports.nodes().size() > Assignments.REPLICATION_FACTOR) { // placement has a choice
             var _ = deadline.atMost(PROPAGATION).poll(POLL_PERIOD, reports::knowsAll);
@@ -120,10 +119,6 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
             List<LogState> partitions, Predicate<LogState> condition, Deadline deadline) {
         return partitions.stream()
                 .allMatch(partition -> deadline.poll(POLL_PERIOD, () -> condition.test(partition)));
-    }
-
-    void requireAllUpgraded() {
-        routes.node().gate().requireTopics();
     }
 
     /// Waits a moment, so that an append usually meets the new settings, whichever node gets it.

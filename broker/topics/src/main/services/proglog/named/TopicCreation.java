@@ -5,7 +5,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import proglog.named.v1.LogState;
 
 /// A request to add the partitions `from` up to `to` to a topic that has `from`. Immutable.
@@ -46,9 +45,7 @@ record TopicCreation(
     ///
     /// @param checked its [#settings]
     /// @param adopts whether it [#mayAdopt] the topic, and the topic is empty
-    /// @param ids its [ProposedIds]
-    List<LogState> applyTo(
-            Placement after, TopicSettings checked, boolean adopts, LongSupplier ids) {
+    List<LogState> applyTo(Placement after, TopicSettings checked, boolean adopts) {
         List<LogState> there = after.draft().partitions(topic);
         if (there.size() >= to && there.get(from).getRequestId() == requestId) {
             return there;
@@ -77,8 +74,7 @@ record TopicCreation(
                                     : kept.build());
         }
         for (int added = 0, wanted = to - there.size(); added < wanted; added++) {
-            LogState partition =
-                    model.copyTo(newPartition(there.size() + added, ids.getAsLong())).build();
+            LogState partition = model.copyTo(newPartition(there.size() + added)).build();
             Optional<ExplicitAssignment> chosen = assignment(partition);
             LogState founded =
                     chosen.isPresent()
@@ -111,10 +107,10 @@ record TopicCreation(
         }
     }
 
-    private LogState.Builder newPartition(int partition, long id) {
+    private LogState.Builder newPartition(int partition) {
         return LogState.newBuilder()
                 .setName(PartitionNames.of(topic, partition))
-                .setId(id)
+                .setId(RANDOM.nextLong(1, Long.MAX_VALUE)) // which PartitionIds replaces
                 .setRequestId(requestId)
                 .setCreatedMillis(System.currentTimeMillis())
                 .setIsImplicit(isImplicit);

@@ -1,11 +1,9 @@
 package proglog.named;
 
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -18,33 +16,22 @@ import proglog.named.v1.LogState;
 final class TopicDraft implements Edit.Target {
 
     private static final Duration ELECTION = Duration.ofSeconds(5);
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final TopicChanges changes;
-    private final CatalogueState base;
     private final Placement placement;
     private final Draft draft;
-    private final boolean allocates;
-    private final LongSupplier ids;
     private final Deadline elections;
     private @Nullable Descriptions reports;
-    private boolean needsFormat; // that of allocated ids and of births
 
     TopicDraft(TopicChanges changes, CatalogueState base, Deadline deadline) {
         this.changes = changes;
-        this.base = base;
         this.placement = changes.routes().node().placement(base);
         this.draft = placement.draft();
-        this.allocates = changes.routes().node().gate().mayUse(ClusterFormat.ALLOCATED_IDS);
-        this.ids =
-                allocates ? ProposedIds.forAllocation(RANDOM) : ProposedIds.unusedIn(base, RANDOM);
         this.elections = deadline.atMost(ELECTION);
     }
 
     CatalogueState all() {
-        return needsFormat && base.getFormat() < ClusterFormat.ALLOCATED_IDS
-                ? draft.all().toBuilder().setFormat(ClusterFormat.ALLOCATED_IDS).build()
-                : draft.all();
+        return draft.all();
     }
 
     @Override
@@ -65,28 +52,9 @@ final class TopicDraft implements Edit.Target {
                         .changed(chosen -> chosen.putAll(creation.settings()), usual);
         List<LogState> there = draft.partitions(creation.topic());
         boolean adopts = creation.mayAdopt(there) && areEmpty(there);
-        if (adopts || there.isEmpty()) {
-            requireFormat(settings, there);
-        }
-        List<LogState> after = creation.applyTo(placement, settings, adopts, ids);
-        if (!allocates || after.size() == there.size()) {
-            return after;
-        }
-        needsFormat = true;
+        List<LogState> after = creation.applyTo(placement, settings, adopts);
         after.stream().skip(there.size()).map(Assignments::born).toList().forEach(draft::put);
         return draft.partitions(creation.topic());
-    }
-
-    // A node that lacks the format of these settings can still join after their first use.
-    private void requireFormat(TopicSettings settings, List<LogState> partitions) {
-        changes.routes()
-                .node()
-                .gate()
-                .require(settings.format(), "a topic with compaction or LogAppendTime");
-        for (LogState partition : partitions) {
-            LogState changed = settings.copyTo(partition.toBuilder()).build();
-            Assignments.nodes(partition).forEach(node -> placement.requireToRead(node, changed));
-        }
     }
 
     // Only a leader knows of every acknowledged record.
@@ -114,11 +82,7 @@ final class TopicDraft implements Edit.Target {
     /// Returns the first partition with its new settings.
     LogState configure(LogState first, Consumer<Map<String, String>> change) {
         List<LogState> partitions = draft.topic(first);
-        TopicSettings before = new TopicSettings(current(first));
-        TopicSettings settings = before.changed(change, changes.usual());
-        if (settings.format() > before.format()) {
-            requireFormat(settings, partitions);
-        }
+        TopicSettings settings = new TopicSettings(current(first)).changed(change, changes.usual());
         partitions.forEach(partition ->
                 draft.put(settings.copyTo(partition.toBuilder()).clearIsImplicit().build()));
         return current(first);
@@ -131,22 +95,8 @@ final class TopicDraft implements Edit.Target {
 
     /// Returns `first`.
     LogState delete(LogState first) {
-        draft.delete(first).forEach(this::requireFormatIfShared);
+        draft.delete(first);
         return first;
-    }
-
-    private void requireFormatIfShared(LogState partition) {
-        if (changes.routes().node().catalogue().sharedIds().isShared(partition.getId())) {
-            // A node of an earlier version would delete the files of both.
-            changes.routes()
-                    .node()
-                    .gate()
-                    .require(
-                            ClusterFormat.ALLOCATED_IDS,
-                            "the deletion of '%s', which has the same id as another partition"
-                                    .formatted(partition.getName()));
-            needsFormat = true;
-        }
     }
 
     private LogState current(LogState partition) {

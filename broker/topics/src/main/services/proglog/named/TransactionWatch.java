@@ -36,9 +36,6 @@ final class TransactionWatch {
     }
 
     void tick() {
-        if (routes.node().catalogue().state().getFormat() < ClusterFormat.TRANSACTIONS) {
-            return;
-        }
         calls.led().ifPresent(TransactionCoordinator::tick);
         if (next.hasPassed()) {
             next = Deadline.after(ASKING);

@@ -61,16 +61,6 @@ public final class Transactions {
         maxTimeout = max;
     }
 
-    /// Whether all nodes know transactions. Does not block.
-    public boolean areAvailable() {
-        return routes.node().gate().mayUse(ClusterFormat.TRANSACTIONS);
-    }
-
-    /// Makes the cluster use their format, or fails with `FAILED_PRECONDITION` during an upgrade.
-    public void enable(Deadline deadline) {
-        routes.node().registry().use(ClusterFormat.TRANSACTIONS, "transactions", deadline);
-    }
-
     /// Gives `id` a producer, after it has aborted the transaction of the one before.
     ///
     /// @param principal in whose share of the memory the id counts from now on
@@ -90,7 +80,6 @@ public final class Transactions {
                             .formatted(maxTimeout.toMillis()));
         }
         TransactionCoordinator coordinator = calls.coordinator();
-        enable(deadline);
         while (true) {
             AgeClock clock = routes.node().catalogue().ageClock();
             Instant reached = routes.node().clock().reached();

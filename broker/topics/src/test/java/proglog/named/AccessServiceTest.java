@@ -168,24 +168,6 @@ final class AccessServiceTest {
     }
 
     @Test
-    void onlyADenialKeepsEarlierNodesOut() {
-        add("ann logs/* consume");
-        assertThat(catalogue.state().getFormat()).isLessThan(ClusterFormat.DENIALS);
-
-        add("ann logs/a deny consume");
-        assertThat(catalogue.state().getFormat()).isEqualTo(ClusterFormat.DENIALS);
-    }
-
-    @Test
-    void aNetworkKeepsOutTheNodesThatWouldIgnoreIt() {
-        add("ann logs/a deny consume from 10.0.0.7");
-        assertThat(catalogue.state().getFormat()).isEqualTo(ClusterFormat.DENIALS);
-
-        add("ann logs/a deny consume from 10.0.0.0/8");
-        assertThat(catalogue.state().getFormat()).isEqualTo(ClusterFormat.NETWORKS);
-    }
-
-    @Test
     void aNetworkIsCheckedByAddressAndRemovedInAnySpelling() {
         add("ann logs/a deny consume from 10.0.0.0/24");
         assertThat(warnings(add("ann logs/a consume from 10.0.0.7/8"))).isEmpty();

@@ -65,16 +65,6 @@ final class DifferencesTest {
     }
 
     @Test
-    void aNodeOfAnEarlierVersionLacksTheListeners() {
-        add("a", "kafka-listeners", "PLAINTEXT", true);
-        add("b", "kafka-listeners", "PLAINTEXT", true);
-        add("c", "kafka-port", "set", true);
-
-        assertThat(differences.of("c").get("kafka-listeners"))
-                .startsWith("kafka-listeners is not set on c, but PLAINTEXT on a, b");
-    }
-
-    @Test
     void showsBothValuesOfASetting() {
         add("a", "kafka-auto-create", "0", false);
         add("b", "kafka-auto-create", "3", false);

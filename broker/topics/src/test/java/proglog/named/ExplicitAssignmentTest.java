@@ -33,7 +33,6 @@ final class ExplicitAssignmentTest {
                         .toList(),
                 node -> !"wx".contains(node),
                 node -> node.equals("z") ? 0 : 64,
-                _ -> ClusterFormat.OWN,
                 _ -> "",
                 "y"::equals,
                 _ -> Optional.empty(),
@@ -135,7 +134,7 @@ final class ExplicitAssignmentTest {
 
         List<LogState> after =
                 new TopicCreation("t", 0, 2, 7, Map.of(), false, List.of(on("dab"), on("fed")))
-                        .applyTo(placement(all.build()), DEFAULTS, true, () -> 1);
+                        .applyTo(placement(all.build()), DEFAULTS, true);
 
         assertThat(after).map(ExplicitAssignmentTest::nodes).containsExactly("dabC", "fed");
     }
@@ -149,7 +148,7 @@ final class ExplicitAssignmentTest {
 
         List<LogState> after =
                 new TopicCreation(name, 1, 2, 7, Map.of(), false, List.of(on("fed")))
-                        .applyTo(placement(all.build()), DEFAULTS, false, () -> 1);
+                        .applyTo(placement(all.build()), DEFAULTS, false);
 
         assertThat(after).map(ExplicitAssignmentTest::nodes).containsExactly("cab", "fed");
     }

@@ -7,15 +7,13 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Bytes;
 import proglog.Deadline;
-import proglog.named.v1.AgeClockState;
 import proglog.named.v1.Change;
-import proglog.named.v1.GroupEntry;
 import proglog.named.v1.LogState;
 import proglog.named.v1.NodeEntry;
 import proglog.named.v1.NodeReport;
@@ -26,7 +24,8 @@ import proglog.named.v1.UserEntry;
 /// The node `a` is the only voter, and the node `old` is down.
 final class FormatGateTest {
 
-    private static final int NEW = ClusterFormat.OWN;
+    private static final int NEW = ClusterFormat.OWN + 1;
+    private static final int OLDEST = ClusterFormat.OLDEST;
 
     private final Catalogue catalogue = new Catalogue(() -> {});
     private final InstantRaft raft = new InstantRaft(this::apply);
@@ -91,12 +90,12 @@ final class FormatGateTest {
     @Test
     void aRegisteredNodeCountsUntilItIsDraining() {
         register(NodeEntry.newBuilder().setBrokerId(3));
-        assertThatThrownBy(() -> later.require(NEW, "this"))
+        assertThatThrownBy(() -> later.admit(raise(NEW)))
                 .hasMessageContaining("old does not say whether it is upgraded")
                 .hasMessageEndingWith("run proglog rebalance --without old --yes");
 
         hasReported(NEW - 1);
-        assertThatThrownBy(() -> later.require(NEW, "this"))
+        assertThatThrownBy(() -> later.admit(raise(NEW)))
                 .hasMessageContaining("old is of an earlier version");
 
         register(NodeEntry.newBuilder().setBrokerId(3).setIsDraining(true));
@@ -132,36 +131,33 @@ final class FormatGateTest {
         assertThat(later.mayUse(ClusterFormat.SETTINGS + 1)).isFalse();
     }
 
-    record Need(int format, Change.Builder change) {}
+    private static Change raise(int format) {
+        return put(Registry.newBuilder()).setFormat(format).build();
+    }
 
-    static Stream<Need> needs() {
-        var user = UserEntry.getDefaultInstance();
-        var group = GroupEntry.getDefaultInstance();
-        var clock = AgeClockState.getDefaultInstance();
-        return Stream.of(
-                new Need(
-                        2,
-                        Change.newBuilder()
-                                .addPut(partition("a").putSettings("cleanup.policy", "compact"))),
-                new Need(4, put(Registry.newBuilder().putUsers("u", user))),
-                new Need(5, put(Registry.newBuilder()).setFormat(5)),
-                new Need(7, put(Registry.newBuilder().putGroups("g", group))),
-                new Need(8, put(Registry.newBuilder().setAgeClock(clock))),
-                new Need(8, Change.newBuilder().addPut(partition("a").setFirstLeader("a"))));
+    private void addUser() {
+        var _ =
+                new RegistryEditor(editor, reports)
+                        .edit(
+                                all ->
+                                        all.toBuilder()
+                                                .putUsers("u", UserEntry.getDefaultInstance())
+                                                .build(),
+                                Deadline.never());
     }
 
     @ParameterizedTest
-    @MethodSource("needs")
-    void noCallerGetsAChangePastANodeThatCannotReadIt(Need need) {
-        hasReported(need.format() - 1);
-        Change change = need.change().build();
+    @CsvSource({"9, old is of an earlier version", "8, old has format 7"})
+    void noCallerGetsAChangePastANodeThatCannotReadIt(int format, String reason) {
+        hasReported(format - 1);
+        Change change = raise(format);
 
         for (Runnable caller :
                 List.<Runnable>of(
                         () -> editor.propose(change, Deadline.never()),
                         () -> editor.converge("it", _ -> Optional.of(change), Deadline.never()))) {
             assertThatThrownBy(caller::run)
-                    .hasMessageContaining("old is of an earlier version")
+                    .hasMessageContaining(reason)
                     .extracting(failure -> Status.fromThrowable(failure).getCode())
                     .isEqualTo(Status.Code.FAILED_PRECONDITION);
         }
@@ -169,12 +165,38 @@ final class FormatGateTest {
     }
 
     @ParameterizedTest
-    @MethodSource("needs")
-    void aChangeNeedsNoMoreThanItsFormat(Need need) {
-        hasReported(need.format());
+    @ValueSource(ints = {OLDEST, NEW})
+    void aChangeNeedsNoMoreThanItsFormat(int format) {
+        hasReported(format);
 
-        editor.propose(need.change().build(), Deadline.never());
+        editor.propose(raise(format), Deadline.never());
 
         assertThat(raft.proposals).hasValue(1);
+    }
+
+    @Test
+    void theFirstChangeOfANewClusterBringsTheOldestFormat() {
+        addUser();
+
+        assertThat(catalogue.state().getFormat()).isEqualTo(OLDEST);
+        assertThat(raft.proposals).hasValue(1);
+    }
+
+    @Test
+    void noChangeIsMadeInAnEarlierFormatBesideAnOlderNode() {
+        hasReported(OLDEST - 1);
+
+        assertThatThrownBy(this::addUser)
+                .hasMessageEndingWith("stop all nodes, and start the new version on all");
+        assertThat(raft.proposals).hasValue(0);
+    }
+
+    @Test
+    void aNodeThatIsDownAndHasNotReportedDoesNotHoldBackTheOldestFormat() {
+        commit(Change.newBuilder().addPut(partition("old")));
+
+        addUser();
+
+        assertThat(catalogue.state().getFormat()).isEqualTo(OLDEST);
     }
 }

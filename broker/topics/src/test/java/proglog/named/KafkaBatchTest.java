@@ -57,10 +57,12 @@ final class KafkaBatchTest {
         return text.getBytes(UTF_8);
     }
 
-    private static List<Bytes> stored(MemoryRecords sent, boolean allNodesReadIt) {
-        return KafkaBatch.validate(sent.buffer(), KafkaBatch.MAX_WEIGHT, allNodesReadIt)
-                .toBatch()
-                .values();
+    private static List<Bytes> stored(MemoryRecords sent) {
+        return KafkaBatch.validate(sent.buffer(), KafkaBatch.MAX_WEIGHT).toBatch().values();
+    }
+
+    private static List<Bytes> envelopes(MemoryRecords sent) {
+        return KafkaBatch.unpack(stored(sent).getFirst(), 0);
     }
 
     private static MemoryRecords batch(CompressionType type, int count, byte[] body) {
@@ -107,7 +109,7 @@ final class KafkaBatchTest {
     @ParameterizedTest
     @EnumSource
     void isStoredAsItWasSentAndReadAsEnvelopes(CompressionType type) {
-        List<Bytes> stored = stored(all(type), true);
+        List<Bytes> stored = stored(all(type));
 
         assertThat(stored).map(Bytes::asByteBuffer).containsExactly(all(type).buffer());
         assertThat(KafkaBatch.unpack(stored.getFirst(), 0))
@@ -118,23 +120,12 @@ final class KafkaBatchTest {
                 .containsExactly(MESSAGES.getLast());
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void isStoredAsEnvelopesWithTheSameStampWhileANodeCannotReadIt(CompressionType type) {
-        List<Bytes> stored = stored(all(type), false);
-
-        assertThat(stored).map(Message::ofEnvelope).isEqualTo(MESSAGES);
-        assertThat(BatchHeader.Codec.read(stored.getFirst()))
-                .isEqualTo(new Stamp(-1, (short) -1, -1, 2000))
-                .isEqualTo(BatchHeader.Codec.read(stored(all(type), true).getFirst()));
-    }
-
     @Test
     void isStoredAsEnvelopesIfItsRecordsAreMisnumbered() {
         byte[] one = body(MemoryRecords.withRecords(Compression.NONE, RECORDS.get(1)));
         byte[] twice = ByteBuffer.allocate(2 * one.length).put(one).put(one).array();
 
-        assertThat(stored(batch(CompressionType.NONE, 2, twice), true))
+        assertThat(stored(batch(CompressionType.NONE, 2, twice)))
                 .map(Message::ofEnvelope)
                 .containsExactly(MESSAGES.get(1), MESSAGES.get(1));
     }
@@ -145,14 +136,14 @@ final class KafkaBatchTest {
         sent.batches().iterator().next().setMaxTimestamp(TimestampType.LOG_APPEND_TIME, 5);
         sent.batches().iterator().next().setLastOffset(Long.MAX_VALUE);
 
-        assertThat(stored(sent, true))
+        assertThat(stored(sent))
                 .map(Bytes::asByteBuffer)
                 .containsExactly(all(CompressionType.LZ4).buffer());
     }
 
     @Test
     void cannotBeForgedByAClientOfEnvelopes() {
-        Bytes batch = stored(all(CompressionType.NONE), true).getFirst();
+        Bytes batch = stored(all(CompressionType.NONE)).getFirst();
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> EnvelopedLog.stored(batch, Values.ENVELOPES));
@@ -163,7 +154,7 @@ final class KafkaBatchTest {
     void readsSnappyWithoutItsFrames() throws IOException {
         byte[] block = org.xerial.snappy.Snappy.compress(body(all(CompressionType.NONE)));
 
-        assertThat(stored(batch(CompressionType.SNAPPY, 3, block), false))
+        assertThat(envelopes(batch(CompressionType.SNAPPY, 3, block)))
                 .map(Message::ofEnvelope)
                 .isEqualTo(MESSAGES);
     }
@@ -200,7 +191,7 @@ final class KafkaBatchTest {
                 values.stream().map(one -> new SimpleRecord(0, one)).toArray(SimpleRecord[]::new);
         byte[] frame = lz4(body(MemoryRecords.withRecords(Compression.NONE, records)), blocks);
 
-        assertThat(stored(batch(CompressionType.LZ4, values.size(), frame), false))
+        assertThat(envelopes(batch(CompressionType.LZ4, values.size(), frame)))
                 .map(envelope -> Message.ofEnvelope(envelope).value())
                 .isEqualTo(values.stream().map(Bytes::wrap).toList());
     }
@@ -209,13 +200,13 @@ final class KafkaBatchTest {
     void rejectsAFrameOfLz4WithAnyWrongOrMissingByte() throws IOException {
         byte[] record = body(MemoryRecords.withRecords(Compression.NONE, zeros(1, 100)));
         byte[] frame = lz4(record, BLOCKSIZE.SIZE_64KB);
-        assertThat(stored(batch(CompressionType.LZ4, 1, frame), true)).hasSize(1);
+        assertThat(stored(batch(CompressionType.LZ4, 1, frame))).hasSize(1);
 
         for (int i = 0; i < frame.length; i++) {
             byte[] changed = frame.clone();
             changed[i] ^= 1;
             for (byte[] wrong : List.of(changed, Arrays.copyOf(frame, i))) {
-                assertThatThrownBy(() -> stored(batch(CompressionType.LZ4, 1, wrong), true))
+                assertThatThrownBy(() -> stored(batch(CompressionType.LZ4, 1, wrong)))
                         .hasFieldOrPropertyWithValue("reason", "INVALID_RECORD");
             }
         }
@@ -224,7 +215,7 @@ final class KafkaBatchTest {
     @ParameterizedTest
     @EnumSource
     void stopsDecompressingAtItsLimit(CompressionType type) {
-        assertThatThrownBy(() -> KafkaBatch.validate(all(type).buffer(), 100_000, true))
+        assertThatThrownBy(() -> KafkaBatch.validate(all(type).buffer(), 100_000))
                 .hasFieldOrPropertyWithValue("reason", "MESSAGE_TOO_LARGE");
     }
 
@@ -233,14 +224,12 @@ final class KafkaBatchTest {
     void aHugeBatchIsOneEntryAndIsReadInSlices(CompressionType type) {
         MemoryRecords sent =
                 MemoryRecords.withRecords(Compression.of(type).build(), zeros(30, 1 << 20));
-        Bytes stored = stored(sent, true).getFirst();
+        Bytes stored = stored(sent).getFirst();
 
         assertThat(KafkaBatch.unpack(stored, 0)).hasSize(8);
         assertThat(KafkaBatch.unpack(stored, 28))
                 .map(one -> Envelope.parseFrom(one.asByteBuffer()).getTimestampMillis())
                 .containsExactly(28L, 29L);
-        assertThatThrownBy(() -> stored(sent, false))
-                .hasMessageContaining("until all nodes are upgraded");
     }
 
     @Test
@@ -249,19 +238,19 @@ final class KafkaBatchTest {
                 MemoryRecords.withRecords(
                         Compression.zstd().build(), zeros(1, KafkaRecordReader.RECORD_BYTES - 20));
 
-        assertThatThrownBy(() -> stored(sent, true)).hasMessageContaining("a record 16777216");
+        assertThatThrownBy(() -> stored(sent)).hasMessageContaining("a record 16777216");
     }
 
     @Test
     void believesNoLength() {
         byte[] twoGigabytes = {-2, -1, -1, -1, 7, 0};
-        assertThatThrownBy(() -> stored(batch(CompressionType.NONE, 1, twoGigabytes), true))
+        assertThatThrownBy(() -> stored(batch(CompressionType.NONE, 1, twoGigabytes)))
                 .hasFieldOrPropertyWithValue("reason", "MESSAGE_TOO_LARGE");
         // No block of Snappy can expand that far.
-        assertThatThrownBy(() -> stored(batch(CompressionType.SNAPPY, 1, twoGigabytes), true))
+        assertThatThrownBy(() -> stored(batch(CompressionType.SNAPPY, 1, twoGigabytes)))
                 .hasFieldOrPropertyWithValue("reason", "INVALID_RECORD");
         byte[] valueBeyondItsRecord = {12, 0, 0, 0, 1, 2, 7, 0};
-        assertThatThrownBy(() -> stored(batch(CompressionType.NONE, 1, valueBeyondItsRecord), true))
+        assertThatThrownBy(() -> stored(batch(CompressionType.NONE, 1, valueBeyondItsRecord)))
                 .hasFieldOrPropertyWithValue("reason", "INVALID_RECORD");
     }
 
@@ -269,7 +258,7 @@ final class KafkaBatchTest {
     void rejectsAHugeBlockOfSnappy() throws IOException {
         byte[] block = org.xerial.snappy.Snappy.compress(new byte[25 << 20]);
 
-        assertThatThrownBy(() -> stored(batch(CompressionType.SNAPPY, 1, block), true))
+        assertThatThrownBy(() -> stored(batch(CompressionType.SNAPPY, 1, block)))
                 .hasFieldOrPropertyWithValue("reason", "MESSAGE_TOO_LARGE")
                 .hasMessageContaining("a block of Snappy may have");
     }
@@ -278,7 +267,7 @@ final class KafkaBatchTest {
     @EnumSource
     void rejectsAWrongCount(CompressionType type) {
         for (int count : new int[] {2, 4}) {
-            assertThatThrownBy(() -> stored(batch(type, count, body(all(type))), true))
+            assertThatThrownBy(() -> stored(batch(type, count, body(all(type)))))
                     .hasFieldOrPropertyWithValue("reason", "INVALID_RECORD");
         }
     }
@@ -291,7 +280,7 @@ final class KafkaBatchTest {
                 MemoryRecords.withRecords(
                         Compression.NONE, new SimpleRecord(0, null, bytes(""), headers));
 
-        assertThatThrownBy(() -> stored(sent, true)).hasMessageContaining("may have 10000 headers");
+        assertThatThrownBy(() -> stored(sent)).hasMessageContaining("may have 10000 headers");
     }
 
     @Test
@@ -299,11 +288,11 @@ final class KafkaBatchTest {
         var keyed = MemoryRecords.withRecords(Compression.gzip().build(), RECORDS.getFirst());
         var mixed =
                 MemoryRecords.withRecords(Compression.NONE, RECORDS.getLast(), RECORDS.getFirst());
-        KafkaBatch batch = KafkaBatch.validate(keyed.buffer(), KafkaBatch.MAX_WEIGHT, true);
+        KafkaBatch batch = KafkaBatch.validate(keyed.buffer(), KafkaBatch.MAX_WEIGHT);
 
         assertThat(batch.size()).isEqualTo(keyed.sizeInBytes());
         assertThat(batch.hasOnlyKeyed()).isTrue();
-        assertThat(KafkaBatch.validate(mixed.buffer(), KafkaBatch.MAX_WEIGHT, true).hasOnlyKeyed())
+        assertThat(KafkaBatch.validate(mixed.buffer(), KafkaBatch.MAX_WEIGHT).hasOnlyKeyed())
                 .isFalse();
     }
 }

@@ -106,8 +106,7 @@ record LoneReplica(
         return log.append(
                         KafkaBatch.validate(
                                         MemoryRecords.withRecords(codec, records).buffer(),
-                                        KafkaBatch.MAX_WEIGHT,
-                                        true)
+                                        KafkaBatch.MAX_WEIGHT)
                                 .toBatch(),
                         deadline())
                 .first();
@@ -118,8 +117,7 @@ record LoneReplica(
     }
 
     Partition partition(LogState settings) {
-        return new Partition(
-                log, state, _ -> true, () -> new TopicSettings(settings), Telemetry.off());
+        return new Partition(log, state, () -> new TopicSettings(settings), Telemetry.off());
     }
 
     /// Takes the step that follows the cleaner's wait for a snapshot.

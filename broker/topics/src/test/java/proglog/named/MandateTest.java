@@ -19,6 +19,7 @@ import proglog.Deadline;
 import proglog.consensus.PeerNetwork;
 import proglog.named.v1.AccessGrpc;
 import proglog.named.v1.Change;
+import proglog.named.v1.CopyReport;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Registry;
 import proglog.named.v1.RuleEntry;
@@ -48,6 +49,7 @@ final class MandateTest {
         network = PeerNetwork.open(tls, "test");
         network.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         node = new ScriptedNode(network, folder);
+        node.reports(LogState.getDefaultInstance(), CopyReport.getDefaultInstance());
         stored = new StoredAccess(node.catalogue, () -> true, node.context::registry);
         acl = stored.beside(TestRules.FILE);
         storeOnly(POWER);

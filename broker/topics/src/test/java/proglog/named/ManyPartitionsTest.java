@@ -30,7 +30,6 @@ final class ManyPartitionsTest {
                 NODES,
                 _ -> true,
                 _ -> 4500,
-                _ -> ClusterFormat.OWN,
                 _ -> "",
                 _ -> false,
                 _ -> Optional.empty(),
@@ -42,10 +41,7 @@ final class ManyPartitionsTest {
         var _ =
                 new TopicCreation(topic, 0, partitions, 7, Map.of(), false, List.of())
                         .applyTo(
-                                placement,
-                                new TopicSettings(LogState.getDefaultInstance()),
-                                false,
-                                () -> 1);
+                                placement, new TopicSettings(LogState.getDefaultInstance()), false);
         return placement.all();
     }
 

@@ -49,7 +49,6 @@ final class NodeCoreTest {
     private Predicate<NodeAction> throwing = _ -> false;
     private Optional<Duration> alarm = Optional.empty();
     private long term = 4;
-    private long epoch = 1;
     private long now;
 
     private void feed(NodeEvent event) {
@@ -124,7 +123,7 @@ final class NodeCoreTest {
     }
 
     private NodeReport.Builder report(CopyReport.Builder replica) {
-        NodeReport.Builder report = NodeReport.newBuilder().setEpoch(epoch);
+        NodeReport.Builder report = NodeReport.newBuilder().setEpoch(1);
         all.getLogsMap()
                 .values()
                 .forEach(one -> report.putCopies(Assignments.group(one), replica.build()));
@@ -429,18 +428,6 @@ final class NodeCoreTest {
         end(Work.class, new Step.Done());
         pass(3000);
         assertThat(works()).containsExactly(new Step.StartElection(1));
-    }
-
-    @Test
-    void pollsReportsOftenDuringAnElectionBesideANodeThatAnnouncesNothing() {
-        epoch = 0;
-        open(1, "a", "b", "c");
-        reports("b", report(peer()));
-        others.clear();
-
-        pass(500);
-
-        assertThat(others).filteredOn(NodeAction.PollReports.class::isInstance).hasSize(10);
     }
 
     @Test

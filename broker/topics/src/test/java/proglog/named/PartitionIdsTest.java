@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.PrimitiveIterator;
-import java.util.function.LongSupplier;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import proglog.named.v1.Change;
 import proglog.named.v1.LogState;
@@ -106,18 +103,6 @@ final class PartitionIdsTest {
 
         assertThat(id("last")).isEqualTo(Long.MAX_VALUE);
         assertThat(id("next")).isEqualTo(PartitionIds.of(1, -1));
-    }
-
-    @Test
-    void besideAnEarlierVersionTheProposerDrawsUntilAnIdIsFree() {
-        var _ = create("a", 0);
-        PrimitiveIterator.OfLong counters = LongStream.of(7, 9, 9, 7, 3).iterator();
-
-        LongSupplier ids =
-                ProposedIds.unusedIn(catalogue.state(), () -> counters.nextLong() << Integer.SIZE);
-
-        assertThat(List.of(ids.getAsLong(), ids.getAsLong()))
-                .containsExactly(PartitionIds.of(7, 9), PartitionIds.of(7, 3));
     }
 
     @Test

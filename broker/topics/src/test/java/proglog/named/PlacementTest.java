@@ -24,7 +24,6 @@ final class PlacementTest {
 
     private final CatalogueState.Builder all = CatalogueState.newBuilder();
     private final Set<String> down = new HashSet<>();
-    private final Set<String> old = new HashSet<>();
     private final Set<String> draining = new HashSet<>();
     private final Map<String, String> zones = new HashMap<>();
 
@@ -36,7 +35,6 @@ final class PlacementTest {
                         .toList(),
                 node -> !down.contains(node),
                 _ -> 64,
-                node -> old.contains(node) ? ClusterFormat.KAFKA_BATCHES : ClusterFormat.SETTINGS,
                 node -> zones.getOrDefault(node, ""),
                 draining::contains,
                 _ -> Optional.empty(),
@@ -54,25 +52,6 @@ final class PlacementTest {
 
     private static List<String> nodes(LogState partition) {
         return partition.getCopiesList().stream().map(CopyState::getNode).toList();
-    }
-
-    @Test
-    void keepsACompactedPartitionOffANodeOfAnEarlierVersion() {
-        old.add("n0");
-        LogState table =
-                LogState.newBuilder()
-                        .setName("table")
-                        .putSettings("cleanup.policy", "compact")
-                        .build();
-
-        LogState placed = new Founding(placement(4)).of(table, 0, 1);
-
-        assertThat(nodes(placed)).containsExactly("n1", "n2", "n3");
-        assertThatThrownBy(() -> placement(4).moved(placed, "n1", "n0"))
-                .hasMessageContaining("n0 is too old");
-        assertThatThrownBy(() -> new Founding(placement(3)).of(table, 0, 1))
-                .hasMessageContaining("n0 is too old");
-        assertThat(nodes(create(3))).contains("n0");
     }
 
     @ParameterizedTest

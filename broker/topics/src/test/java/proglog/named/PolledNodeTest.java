@@ -125,18 +125,6 @@ final class PolledNodeTest {
         assertThat(statuses.format("b")).contains(3);
     }
 
-    @Test
-    void aBatchCountsForItsPrincipalOnlyOnceAllNodesRememberThat() {
-        response = responseWith(NodeReport.newBuilder().setFormat(ClusterFormat.SHARES - 1));
-        NodeStatuses statuses = statuses(Duration.ofHours(1));
-        var gate = new FormatGate(new Catalogue(() -> {}), statuses);
-        assertThat(ReplicaRoom.counted(gate, "sink")).isEmpty();
-
-        respond(statuses, responseWith(NodeReport.newBuilder().setFormat(ClusterFormat.SHARES)));
-
-        assertThat(ReplicaRoom.counted(gate, "sink")).isEqualTo("sink");
-    }
-
     // A revocation waits for each node that was ever heard.
     @Test
     void aVoterIsNotRememberedUnderTheAddressThatStoodInForItsName() {

@@ -89,7 +89,6 @@ final class RebalanceTest {
                 nodes.keySet().stream().map(node -> new ClusterNode(node, "h:1", "h:2")).toList(),
                 nodes::containsKey,
                 _ -> 9,
-                _ -> ClusterFormat.OWN,
                 node -> zones.getOrDefault(node, ""),
                 _ -> false,
                 reports()::report,
@@ -170,13 +169,6 @@ final class RebalanceTest {
         assertThatThrownBy(() -> rebalance("a", "b")).hasMessageContaining("only 2 of the nodes");
         node("d").setMaxCopies(3);
         assertThatThrownBy(() -> rebalance("a")).hasMessageContaining("no room");
-    }
-
-    @Test
-    void rejectsWhileANodeIsOfAnEarlierVersion() {
-        node("b").clearSpareBytes();
-
-        assertThatThrownBy(this::rebalance).hasMessageContaining("b is of an earlier version");
     }
 
     @Test

@@ -17,8 +17,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import proglog.BackgroundFailures;
 import proglog.Deadline;
 import proglog.consensus.PeerNetwork;
@@ -170,19 +168,12 @@ final class ReconcilerTest {
         Replica replica = open(first);
         Optional<Long> ticket = ReplicaFiles.of(directory, 1).ticket();
         LogState twin = first.toBuilder().setName("twin").setRevision(0).build();
-        node.commit(Catalogue.command(Change.newBuilder().addPut(twin).build()));
+        node.commit(Change.newBuilder().addPut(twin));
 
         assertThat(reconciler.open(first)).isEmpty();
         ScriptedNode.await(
                 () -> report().getCopiesOrThrow(replica.group()).getProblem().contains("its id"));
         assertThat(reconciler.replicas()).isEmpty();
-        var deletion =
-                new TopicDraft(
-                        new TopicChanges(new Routes(node.context, reconciler)),
-                        node.catalogue.state(),
-                        Deadline.never());
-        assertThatThrownBy(() -> deletion.delete(twin))
-                .hasMessageContainingAll("whether it is upgraded", "the same id");
 
         node.delete(twin);
 
@@ -190,11 +181,9 @@ final class ReconcilerTest {
         assertThat(ReplicaFiles.of(directory, 1).ticket()).isEqualTo(ticket);
     }
 
-    @ParameterizedTest
-    @CsvSource({"7, '', 0", "8, b, 8"})
-    void namesAFirstLeaderOnlyWithAFormatThatStopsEarlierNodes(
-            int reported, String first, int written) {
-        node.reports(reported, LogState.getDefaultInstance(), CopyReport.getDefaultInstance());
+    @Test
+    void namesTheFirstLeaderOfANewPartition() {
+        node.reports(LogState.getDefaultInstance(), CopyReport.getDefaultInstance());
         ScriptedNode.await(() -> node.context.reports().of("b").isPresent());
         var draft =
                 new TopicDraft(
@@ -204,8 +193,7 @@ final class ReconcilerTest {
 
         var created = draft.create(new TopicCreation("t", 0, 2, 7, Map.of(), false, List.of()));
 
-        assertThat(created).extracting(LogState::getFirstLeader).containsExactly(first, first);
-        assertThat(draft.all().getFormat()).isEqualTo(written);
+        assertThat(created).extracting(LogState::getFirstLeader).containsExactly("b", "b");
     }
 
     @Test
@@ -214,7 +202,7 @@ final class ReconcilerTest {
         var _ = open(first);
         running.close();
         LogState twin = first.toBuilder().setName("twin").setRevision(0).build();
-        node.commit(Catalogue.command(Change.newBuilder().addPut(twin).build()));
+        node.commit(Change.newBuilder().addPut(twin));
         Change.Builder both = Change.newBuilder().setFormat(ClusterFormat.ALLOCATED_IDS);
         both.addDelete(node.current(first)).addDelete(node.current(twin));
         node.commit(Catalogue.command(both.build()));

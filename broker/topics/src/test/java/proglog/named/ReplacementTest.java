@@ -61,7 +61,6 @@ final class ReplacementTest {
                 up.stream().map(node -> new ClusterNode(node, "h:1", "h:2")).toList(),
                 up::contains,
                 _ -> 64,
-                _ -> ClusterFormat.OWN,
                 node -> node.substring(0, 1),
                 draining::contains,
                 reports,

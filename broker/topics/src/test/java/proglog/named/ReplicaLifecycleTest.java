@@ -213,7 +213,7 @@ final class ReplicaLifecycleTest {
     @Test
     void theSurvivorOfASharedIdIsDeletedLikeAnyOtherReplica() {
         LogState twin = partition.toBuilder().setName("twin").setRevision(0).build();
-        node.commit(Catalogue.command(Change.newBuilder().addPut(twin).build()));
+        node.commit(Change.newBuilder().addPut(twin));
         Change.Builder deletion = Change.newBuilder().setFormat(ClusterFormat.ALLOCATED_IDS);
         node.commit(Catalogue.command(deletion.addDelete(node.current(twin)).build()));
         openWithARecord();

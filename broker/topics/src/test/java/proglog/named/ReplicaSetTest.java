@@ -118,15 +118,6 @@ final class ReplicaSetTest {
     }
 
     @Test
-    void candidatesAreOrderedByTheirRecordsWhileOneRunsAnEarlierVersion() {
-        reports("a", open(5).setLastIndex(7));
-        reports("b", open(5).setLastIndex(8));
-        reports("c", open(6));
-
-        assertThat(replicas().longestFirst(List.of("a", "b", "c"))).containsExactly("c", "a", "b");
-    }
-
-    @Test
     void aPreferredLeaderIsNotSettledWhileItsNodeOpensOtherReplicas() {
         assertThat(replicas().isPreferredLeaderSettled()).isFalse();
         reports("a", open(5));

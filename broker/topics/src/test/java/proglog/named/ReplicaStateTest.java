@@ -43,7 +43,11 @@ final class ReplicaStateTest {
         MemoryRecords sent =
                 MemoryRecords.withIdempotentRecords(
                         Compression.gzip().build(), 7, (short) 0, sequence, record, record);
-        List<Bytes> values = KafkaBatch.validate(sent.buffer(), 1000, isAsSent).toBatch().values();
+        List<Bytes> values = KafkaBatch.validate(sent.buffer(), 1000).toBatch().values();
+        if (!isAsSent) { // as in format 0
+            List<Bytes> envelopes = KafkaBatch.unpack(values.getFirst(), 0);
+            values = new KafkaHeader(sent.buffer()).stamp().on(envelopes).values();
+        }
         ByteBuffer command =
                 ByteBuffer.allocate(1000)
                         .put((byte) 1)
@@ -104,7 +108,6 @@ final class ReplicaStateTest {
 
         assertThat(retry).isCompletedWithValue(new OffsetRange(0, 2));
         assertThat(proposed).hasSize(1);
-        assertThat(state.hasKafkaBatches()).isFalse();
     }
 
     @Test
@@ -140,7 +143,7 @@ final class ReplicaStateTest {
     }
 
     @Test
-    void aSnapshotKeepsProducersTimesGroupsAndTheFormat() throws IOException {
+    void aSnapshotKeepsProducersTimesAndGroups() throws IOException {
         var _ = produce(0, true);
         commits.forEach(Runnable::run);
         state.apply(
@@ -153,7 +156,6 @@ final class ReplicaStateTest {
         state = new ReplicaState(PARTITION, new DiskAdmission());
         state.restore(snapshot);
 
-        assertThat(state.hasKafkaBatches()).isTrue();
         assertThat(state.groups().snapshot()).asString(StandardCharsets.UTF_8).contains("billing");
         assertThat(state.times().from(1000)).containsExactly(new OffsetRange(0, 2));
         assertThat(state.times().from(1001)).isEmpty();

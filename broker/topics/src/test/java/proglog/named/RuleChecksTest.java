@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import proglog.named.v1.RuleEntry;
 import proglog.named.v1.RuleEntry.Operation;
 
@@ -14,27 +12,8 @@ final class RuleChecksTest {
 
     private static final RuleEntry READ = TestRules.parse("app groups/a read").getFirst();
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "User:CN=app logs/a* manage | false",
-                "app * all | false",
-                "app * consume | false",
-                "app * cluster-action | true",
-                "app * delete | true",
-                "app logs/a deny read | true",
-                "app logs/a read from ::1 | true",
-                "CN=app,O=shop logs/a read | true",
-                "app logs/cluster:access consume | true"
-            })
-    void onlyARuleThatEarlierNodesWouldMisreadNeedsTheFormat(String line, boolean expected) {
-        assertThat(TestRules.parse(line))
-                .allMatch(rule -> RuleChecks.needsDenialsFormat(rule) == expected);
-    }
-
     @Test
-    void earlierNodesCannotListEveryBindingOfKafka() {
+    void showsEveryBindingOfKafkaAsOneLine() {
         assertThat(
                         List.of(
                                 READ.toBuilder().setPrincipal("Group:app").build(),
@@ -44,7 +23,6 @@ final class RuleChecksTest {
                                 READ.toBuilder()
                                         .setResource(RuleEntry.Resource.RESOURCE_USER)
                                         .build()))
-                .allMatch(RuleChecks::needsDenialsFormat)
                 .allMatch(rule -> RuleLines.show(List.of(rule)).size() == 1);
     }
 

@@ -2,6 +2,8 @@ package proglog.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +28,7 @@ import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Leadership;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.jraft.JRaftGroups;
+import proglog.named.v1.CatalogueState;
 import proglog.named.v1.Change;
 import proglog.named.v1.CopyReport;
 import proglog.named.v1.CopyState.Phase;
@@ -86,7 +89,6 @@ final class ScriptedNode {
                         DiskSpace.of(data),
                         new DiskAdmission(),
                         Telemetry.off(),
-                        NamedLogs.Backups.NONE::serve,
                         new AtomicReference<>(""),
                         new AtomicReference<>(Map.of()),
                         _ -> Map.of(),
@@ -139,8 +141,20 @@ final class ScriptedNode {
         catalogue.apply(++index, CommandKind.content(command));
     }
 
-    private synchronized void commit(Change.Builder change) {
-        commit(Catalogue.command(change.setPlacement(catalogue.state().getPlacement()).build()));
+    /// Applies `change` as format 7 did, so that a new partition keeps its id, and raises the
+    /// format afterwards.
+    synchronized void commit(Change.Builder change) {
+        CatalogueState before = catalogue.state().toBuilder().clearFormat().build();
+        change.setPlacement(before.getPlacement());
+        CatalogueState after =
+                Catalogue.after(before, change.build(), ++index).toBuilder()
+                        .setFormat(ClusterFormat.OLDEST)
+                        .build();
+        try {
+            catalogue.restore(Map.of(CommandKind.CATALOGUE, after.toByteArray()));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     static void await(BooleanSupplier condition) {

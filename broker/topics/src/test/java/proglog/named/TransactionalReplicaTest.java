@@ -141,7 +141,7 @@ final class TransactionalReplicaTest {
         var _ =
                 replica.log()
                         .append(
-                                KafkaBatch.validate(batch.buffer(), KafkaBatch.MAX_WEIGHT, true)
+                                KafkaBatch.validate(batch.buffer(), KafkaBatch.MAX_WEIGHT)
                                         .toBatch(),
                                 deadline());
     }

@@ -134,7 +134,6 @@ final class SimulatedCluster {
                 reports.members(),
                 node -> reports.of(node).filter(its -> !its.getIsStopping()).isPresent(),
                 _ -> Integer.MAX_VALUE,
-                node -> nodes.get(index(node)).format,
                 _ -> "",
                 _ -> false,
                 reports::of,

@@ -22,6 +22,8 @@ import proglog.named.KafkaBatch;
 /// the records that Kafka's own reader finds in them.
 final class KafkaBatchFuzzTest {
 
+    private static final int BASE_TIMESTAMP = 27; // its place in the header
+
     @FuzzTest(maxDuration = "2m")
     void storesRecordsOrRefusesThem(FuzzedDataProvider data) {
         CompressionType type = data.pickValue(CompressionType.values());
@@ -48,18 +50,24 @@ final class KafkaBatchFuzzTest {
                 false,
                 -1,
                 count);
+        bytes.putLong(BASE_TIMESTAMP, -1_000_000_000_000L); // so most batches become envelopes
         MemoryRecords sent = MemoryRecords.readableRecords(bytes.clear());
+        KafkaBatch batch;
         List<LogRecord> stored = new ArrayList<>();
         try {
-            KafkaBatch.validate(sent.buffer(), 1 << 20, false)
-                    .toBatch()
+            batch = KafkaBatch.validate(sent.buffer(), 1 << 20);
+            batch.toBatch()
                     .values()
                     .forEach(value ->
                             stored.add(new LogRecord(stored.size(), Instant.EPOCH, value)));
         } catch (RejectedException refused) {
             return; // the producer is told
         }
-        assertEquals(all(sent), all(MemoryRecords.readableRecords(Envelopes.encode(stored))));
+        ByteBuffer fetched =
+                batch.isStoredAsSent()
+                        ? stored.getFirst().value().asByteBuffer()
+                        : Envelopes.encode(stored);
+        assertEquals(all(sent), all(MemoryRecords.readableRecords(fetched)));
     }
 
     private static List<SimpleRecord> all(MemoryRecords batch) {

@@ -80,8 +80,7 @@ final class RestoredStreamsTest {
                     var feeder = Executors.newSingleThreadScheduledExecutor()) {
                 var _ = feeder.scheduleAtFixedRate(feed, 0, 5, TimeUnit.MILLISECONDS);
                 streams.await(() -> proglog.deleted("wordcount-words-repartition") > 0);
-                assertThat(cluster.proglog("backup", "--to", backup))
-                        .doesNotContain("not of one moment");
+                assertThat(cluster.proglog("backup", "--to", backup)).contains("wrote ");
             }
         }
     }
