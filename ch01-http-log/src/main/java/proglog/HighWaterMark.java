@@ -29,7 +29,6 @@ public final class HighWaterMark {
 
     /// Moves the mark, and wakes the waiting threads. The mark moves backwards only when a log
     /// deletes its last records.
-    @Task("1.3")
     public void moveTo(long offset) {
         lock.lock();
         try {
@@ -41,7 +40,6 @@ public final class HighWaterMark {
     }
 
     /// Closes the mark. All threads that wait, now or later, get a [LogUnavailableException].
-    @Task("1.3")
     public void close() {
         lock.lock();
         try {
@@ -59,7 +57,6 @@ public final class HighWaterMark {
 
     /// Waits until `offset` can be read. Throws a [LogUnavailableException] if `deadline` passes
     /// first.
-    @Task("1.3")
     public void awaitReadable(long offset, Deadline deadline) throws InterruptedException {
         if (offset < next && !closed) {
             return; // the common case needs no lock
@@ -84,7 +81,6 @@ public final class HighWaterMark {
     }
 
     /// Waits until a log without replicas can serve a read with this consistency.
-    @Task("1.4")
     public void await(Consistency consistency, Deadline deadline) {
         switch (consistency) {
             case Consistency.Local() -> {}

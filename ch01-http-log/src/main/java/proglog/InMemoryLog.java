@@ -31,7 +31,6 @@ public final class InMemoryLog implements CommitLog {
     }
 
     @Override
-    @Task("1.1")
     public OffsetRange append(Batch batch, Deadline deadline) {
         requireTime(deadline);
         lock.writeLock().lock();
@@ -44,7 +43,6 @@ public final class InMemoryLog implements CommitLog {
         }
     }
 
-    @Task("1.4")
     private static void requireTime(Deadline deadline) {
         if (deadline.hasPassed()) {
             throw new LogUnavailableException("the deadline passed before the append began");
@@ -54,7 +52,6 @@ public final class InMemoryLog implements CommitLog {
         }
     }
 
-    @Task("1.1")
     private OffsetRange store(Batch batch) {
         long first = records.size();
         Instant now = clock.instant();
@@ -72,7 +69,6 @@ public final class InMemoryLog implements CommitLog {
     }
 
     @Override
-    @Task("1.2")
     public LogRecord read(long offset, Consistency consistency, Deadline deadline) {
         mark.await(consistency, deadline);
         lock.readLock().lock();
@@ -111,7 +107,6 @@ public final class InMemoryLog implements CommitLog {
     }
 
     @Override
-    @Task("1.2")
     public LogCursor follow(long offset) {
         requireOpen();
         if (offset < 0) {

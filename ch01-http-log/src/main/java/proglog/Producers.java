@@ -36,7 +36,6 @@ public final class Producers {
     ///
     /// Throws an [OutcomeUnknownException] if the batch is older than the remembered batches of its
     /// producer, and a [ProducerForgottenException] if the producer was evicted.
-    @Task("1.5")
     public Optional<OffsetRange> find(ProducerSequence sequence) {
         if (sequence.isNone()) {
             return Optional.empty();
@@ -47,7 +46,6 @@ public final class Producers {
 
     // A new producer starts at 1 and has at most BATCHES in flight, so a higher number means that
     // the producer was evicted. But while the table has room, no producer has been evicted yet.
-    @Task("1.5")
     private Optional<OffsetRange> ofUnknownProducer(ProducerSequence sequence) {
         if (sequence.sequence() > BATCHES && byProducer.size() == PRODUCERS) {
             throw new ProducerForgottenException(
@@ -57,7 +55,6 @@ public final class Producers {
         return Optional.empty();
     }
 
-    @Task("1.5")
     private static Optional<OffsetRange> recall(ProducerSequence sequence, Remembered known) {
         if (sequence.sequence() < known.oldest) {
             throw new OutcomeUnknownException(
@@ -68,7 +65,6 @@ public final class Producers {
     }
 
     /// Remembers that the batch with `sequence` was stored at `offsets`.
-    @Task("1.5")
     public void remember(ProducerSequence sequence, OffsetRange offsets) {
         if (sequence.isNone()) {
             return;

@@ -5,7 +5,6 @@ import proglog.Batch;
 import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.Deadline;
-import proglog.Task;
 
 /// `POST /` with `{"record":{"value":"<base64>"}}`: appends the value and returns its offset.
 final class AppendHandler implements Handler {
@@ -20,7 +19,6 @@ final class AppendHandler implements Handler {
     }
 
     @Override
-    @Task("1.6")
     public Response handle(Request request) {
         Bytes value = Json.value(request.body());
         long offset = append(value);

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import proglog.CommitLog;
 import proglog.LogRecord;
-import proglog.Task;
 
 /// `GET /records/{n}`, `GET /?offset=n`, or `GET /` with `{"offset":n}`: returns the record at the
 /// offset.
@@ -21,13 +20,11 @@ final class ReadHandler implements Handler {
     }
 
     @Override
-    @Task("1.6")
     public Response handle(Request request) {
         LogRecord found = log.read(offset(request));
         return Response.json(200, Json.record(found));
     }
 
-    @Task("1.6")
     private static long offset(Request request) {
         if (request.path().startsWith(RECORDS)) {
             return parse(request.path().substring(RECORDS.length()));
@@ -39,7 +36,6 @@ final class ReadHandler implements Handler {
         return given.isEmpty() ? inBody(request) : parse(given.getFirst());
     }
 
-    @Task("1.6")
     private static long inBody(Request request) {
         long offset = Json.offset(request.body());
         if (offset < 0) {
@@ -48,7 +44,6 @@ final class ReadHandler implements Handler {
         return offset;
     }
 
-    @Task("1.6")
     private static long parse(String text) {
         try {
             if (DIGITS.matcher(text).matches()) {

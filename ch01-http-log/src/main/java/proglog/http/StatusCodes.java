@@ -5,14 +5,12 @@ import proglog.CorruptLogException;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OutcomeUnknownException;
-import proglog.Task;
 
 /// The HTTP status codes for the failures of a log.
 final class StatusCodes {
 
     private StatusCodes() {}
 
-    @Task("1.6")
     static int of(CommitLogException failure) {
         return switch (failure) {
             case OffsetOutOfRangeException _ -> 404;

@@ -2,7 +2,6 @@ package proglog.storage;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
-import proglog.Task;
 
 /// Computes the checksums of a log's frames. Not thread-safe.
 ///
@@ -20,7 +19,6 @@ final class Checksum {
     }
 
     /// The checksum of the frame that begins at `bytes[at]`. Its length must be set.
-    @Task("3.1")
     int of(byte[] bytes, int at) {
         crc.reset();
         crc.update(logId);

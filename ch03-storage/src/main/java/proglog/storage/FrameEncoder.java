@@ -5,7 +5,6 @@ import java.util.Optional;
 import proglog.Batch;
 import proglog.Bytes;
 import proglog.ProducerSequence;
-import proglog.Task;
 
 /// Encodes the records of a group of appends into frames and writes them to a segment. Not
 /// thread-safe.
@@ -67,7 +66,6 @@ final class FrameEncoder {
     }
 
     /// Adds the records of `batch` to the group.
-    @Task("3.2")
     void add(Batch batch) throws IOException {
         if (isOpen() && !(sequence.isNone() && batch.sequence().isNone())) {
             closeFrame(0);
@@ -118,7 +116,6 @@ final class FrameEncoder {
         sequence = of;
     }
 
-    @Task("3.2")
     private void put(Bytes value) throws IOException {
         reserve(Frame.RECORD_OVERHEAD_BYTES + value.length());
         Frame.INT.set(buffer, end, value.length());
@@ -128,7 +125,6 @@ final class FrameEncoder {
         next++;
     }
 
-    @Task("3.2")
     private void closeFrame(int more) throws IOException {
         long first = next - count;
         Frame.INT.set(buffer, frame, end - frame - Frame.HEADER_BYTES);

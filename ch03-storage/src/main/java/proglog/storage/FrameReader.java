@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Optional;
-import proglog.Task;
 
 /// Reads the frames of a store in order, and verifies each. Not thread-safe.
 ///
@@ -53,7 +52,6 @@ final class FrameReader {
 
     /// Reads the next frame. It must end at or before `limit`, and its first record must have this
     /// `offset`.
-    @Task("3.1")
     Frame next(long limit, long offset) throws IOException, DamagedFrameException {
         if (limit - position < Frame.OVERHEAD_BYTES) {
             throw new DamagedFrameException(
@@ -78,7 +76,6 @@ final class FrameReader {
         return frame;
     }
 
-    @Task("3.1")
     private void requireIntact(int at, long offset) throws DamagedFrameException {
         int computed = checksum.of(chunk, at);
         int stored = Frame.storedChecksum(chunk, at);

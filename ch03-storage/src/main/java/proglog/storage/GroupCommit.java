@@ -9,7 +9,6 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
-import proglog.Task;
 
 /// Lets threads that append at the same time share one write and one sync. Thread-safe.
 ///
@@ -42,7 +41,6 @@ final class GroupCommit {
     ///
     /// An expired deadline or an interrupt withdraws the batch from the queue. Once a leader has
     /// taken the batch, this method returns only when the write has ended.
-    @Task("3.6")
     OffsetRange append(Append mine, Deadline deadline) {
         requireStillWanted(Thread.currentThread().isInterrupted(), deadline);
         enqueue(mine);
@@ -103,7 +101,6 @@ final class GroupCommit {
         }
     }
 
-    @Task("3.6")
     private void enqueue(Append append) {
         queueing.lock();
         try {
@@ -178,7 +175,6 @@ final class GroupCommit {
         }
     }
 
-    @Task("3.6")
     private void appointNextLeader() {
         queueing.lock();
         try {

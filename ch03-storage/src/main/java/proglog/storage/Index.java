@@ -7,7 +7,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.Task;
 
 /// Maps offsets to the file positions of a store's frames. [IndexEntries] holds the entries.
 ///
@@ -89,7 +88,6 @@ final class Index implements AutoCloseable {
     }
 
     /// Adds an entry. Readers do not see it before [#publish].
-    @Task("3.3")
     void append(int relativeOffset, long position) throws IOException {
         if (written == entries.capacity()) {
             throw new IndexFullException(written);
@@ -147,7 +145,6 @@ final class Index implements AutoCloseable {
     }
 
     /// The number of the last entry at or below `relativeOffset`; -1 when there is none.
-    @Task("3.3")
     int floor(long relativeOffset) {
         int high = published - 1;
         IndexEntries unwritten = tail;

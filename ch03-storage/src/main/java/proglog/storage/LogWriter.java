@@ -16,7 +16,6 @@ import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.Producers;
-import proglog.Task;
 
 /// Gives a group of appends their offsets, writes them to the active segment, syncs and publishes
 /// them. [GroupCommit] ensures that only one thread calls it at a time.
@@ -153,7 +152,6 @@ final class LogWriter implements GroupCommit.Writer {
         producers.remember(append.batch().sequence(), new OffsetRange(first, encoder.next()));
     }
 
-    @Task("3.6")
     private void commit(List<Append> part, long next) {
         Segment segment = segments.active();
         try {

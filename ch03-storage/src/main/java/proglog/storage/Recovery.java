@@ -6,7 +6,6 @@ import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
 import proglog.OffsetRange;
 import proglog.Producers;
-import proglog.Task;
 
 /// Reads a store from the beginning and rebuilds its index. Not thread-safe.
 ///
@@ -105,7 +104,6 @@ final class Recovery {
         }
     }
 
-    @Task("3.5")
     private void walk() throws IOException, DamagedFrameException {
         while (reader.position() < store.size()) {
             Frame frame = reader.next(store.size(), offset);
@@ -133,7 +131,6 @@ final class Recovery {
         return Frame.synced(store.read(last, last + Frame.OVERHEAD_BYTES), 0);
     }
 
-    @Task("3.5")
     private void removeTornWrite() throws IOException {
         index.discard();
         if (complete < store.size()) {

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
-import proglog.Task;
 
 /// Rolls to a new segment when the active one is full, and enforces retention. One thread at a time
 /// makes changes, but any thread may check whether segments have expired.
@@ -43,7 +42,6 @@ final class Roller {
     ///
     /// The new segment exists before the old one is sealed. So a sealed index proves that another
     /// segment follows, and a missing last segment is noticed.
-    @Task("3.4")
     Segment roll(Segment full) throws IOException {
         StoreHeader old = full.store().header();
         SegmentFiles files = new SegmentFiles(directory, full.next());
@@ -79,7 +77,6 @@ final class Roller {
     }
 
     /// Removes the oldest segments while they are too old, or the others reach the size limit.
-    @Task("3.4")
     void forgetOld() {
         try {
             segments.finishDeletions();
@@ -123,7 +120,6 @@ final class Roller {
         return now.size() > 1 && mayDelete(now.getFirst());
     }
 
-    @Task("3.4")
     private boolean mayDelete(Segment oldest) throws IOException {
         if (segments.bytes() - oldest.readable() >= config.retainBytes()) {
             return true;

@@ -8,7 +8,6 @@ import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.LogRecord;
 import proglog.OffsetRange;
-import proglog.Task;
 
 /// A store and its index. They hold the records from the base offset up to `next`.
 ///
@@ -69,7 +68,6 @@ final class Segment implements Closeable {
 
     /// Whether the store or the index has no room for a batch of up to `frames` frames, after
     /// `pendingBytes` that are not written yet.
-    @Task("3.4")
     boolean isFull(long maxStoreBytes, long pendingBytes, int frames) {
         return store.size() + pendingBytes >= maxStoreBytes || index.own().room() < frames;
     }
@@ -135,7 +133,6 @@ final class Segment implements Closeable {
     }
 
     /// Reads the frame that holds the record at `offset`.
-    @Task("3.3")
     Frame frameWith(long offset) throws IOException {
         Index positions = index.trusted();
         int number = positions.floor(offset - base());

@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
-import proglog.Task;
 
 /// The segments of a log, lowest offsets first. There is always at least one segment. The last
 /// segment is the active segment, which receives the writes.
@@ -56,7 +55,6 @@ final class Segments {
         return holding(offset, list);
     }
 
-    @Task("3.3")
     private static Segment holding(long offset, List<Segment> now) {
         int low = 1;
         int high = now.size() - 1;

@@ -12,7 +12,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.CorruptLogException;
-import proglog.Task;
 
 /// A file of frames. An append returns a file position, and a read takes file positions.
 ///
@@ -96,7 +95,6 @@ final class Store implements Closeable {
     }
 
     /// Writes `frames` at the end, and returns the position of the first one.
-    @Task("3.2")
     long append(ByteBuffer frames) throws IOException {
         long position = size;
         int written = frames.remaining();

@@ -2,7 +2,6 @@ package proglog.storage;
 
 import java.io.IOException;
 import proglog.CorruptLogException;
-import proglog.Task;
 
 /// Distinguishes corruption from a torn write by examining the intact frames after an invalid one.
 ///
@@ -30,7 +29,6 @@ final class TornWriteCheck {
 
     /// Fails if `damage` is corruption, and returns if it may be a torn write. `offset` is the
     /// first offset of the invalid frame.
-    @Task("3.5")
     static void requireNeverSynced(Store store, DamagedFrameException damage, long offset)
             throws IOException {
         long witness = witness(store, damage.position(), offset);

@@ -8,7 +8,6 @@ import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.Producers;
-import proglog.Task;
 
 /// Deletes records at the beginning of a log, at its end, or all of them. A crash at any moment
 /// leaves a log that can be opened. Not thread-safe.
@@ -27,7 +26,6 @@ final class Truncation {
     }
 
     /// Removes the segments that only have records below `offset`, but never the active one.
-    @Task("3.4")
     void prefix(long offset) throws IOException {
         while (segments.all().size() > 1 && segments.all().getFirst().next() <= offset) {
             segments.removeFirst();

@@ -4,7 +4,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
-import proglog.Task;
 
 /// Translates the status of a failed call to the exception that the client throws.
 public final class Failures {
@@ -18,7 +17,6 @@ public final class Failures {
                 .orElseGet(() -> ofAppendWithoutDetails(failure, progress));
     }
 
-    @Task("4.4")
     private static RuntimeException ofAppendWithoutDetails(
             StatusRuntimeException failure, CallProgressTracer progress) {
         String reason = Reasons.of(failure.getStatus());
@@ -35,7 +33,6 @@ public final class Failures {
         };
     }
 
-    @Task("4.4")
     private static RuntimeException unanswered(
             StatusRuntimeException failure, CallProgressTracer progress) {
         String reason = Reasons.of(failure.getStatus());

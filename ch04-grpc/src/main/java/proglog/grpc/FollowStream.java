@@ -7,7 +7,6 @@ import java.util.concurrent.locks.LockSupport;
 import proglog.CommitLogException;
 import proglog.LogCursor;
 import proglog.LogRecord;
-import proglog.Task;
 import proglog.v1.ConsumeResponse;
 
 /// Serves one `ConsumeStream`: sends the records of a cursor, on a virtual thread of its own.
@@ -58,7 +57,6 @@ final class FollowStream {
         }
     }
 
-    @Task("4.2")
     private void pump() throws InterruptedException {
         while (true) {
             awaitClient();
@@ -80,7 +78,6 @@ final class FollowStream {
     }
 
     /// Waits for one record, and adds those that are available at once and fit.
-    @Task("4.2")
     private ConsumeResponse batch() throws InterruptedException {
         BatchesBuilder batches = new BatchesBuilder();
         batches.add(held.isPresent() ? held.get() : cursor.next());
@@ -97,7 +94,6 @@ final class FollowStream {
 
     /// A record that does not fit is held for the next response, where it is the first: a response
     /// exceeds the limit only when a single record does.
-    @Task("4.2")
     private void addOrHold(LogRecord record, BatchesBuilder batches) {
         if (batches.bytes() + BatchesBuilder.bytes(record) <= batchBytes) {
             batches.add(record);

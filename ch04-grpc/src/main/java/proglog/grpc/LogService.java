@@ -15,7 +15,6 @@ import proglog.Consistency;
 import proglog.Deadline;
 import proglog.LogRecord;
 import proglog.OffsetRange;
-import proglog.Task;
 import proglog.v1.ConsumeRequest;
 import proglog.v1.ConsumeResponse;
 import proglog.v1.GetOffsetsRequest;
@@ -72,7 +71,6 @@ public final class LogService extends LogGrpc.LogImplBase {
     }
 
     @Override
-    @Task("4.2")
     public void consume(ConsumeRequest request, StreamObserver<ConsumeResponse> answers) {
         answer(
                 answers,

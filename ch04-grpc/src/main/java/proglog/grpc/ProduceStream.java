@@ -13,7 +13,6 @@ import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.Deadline;
 import proglog.OffsetRange;
-import proglog.Task;
 import proglog.v1.ProduceRequest;
 import proglog.v1.ProduceResponse;
 
@@ -112,7 +111,6 @@ final class ProduceStream implements StreamObserver<ProduceRequest> {
         return taken.group();
     }
 
-    @Task("4.3")
     private void begin(Appender appender, List<Batch> group) {
         List<Bytes> values = new ArrayList<>();
         group.forEach(batch -> values.addAll(batch.values()));
@@ -155,7 +153,6 @@ final class ProduceStream implements StreamObserver<ProduceRequest> {
         }
     }
 
-    @Task("4.3")
     private void answer(InFlightAppends.Group group) throws InterruptedException {
         OffsetRange offsets = group.append().await();
         awaitClient();

@@ -17,7 +17,6 @@ import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
-import proglog.Task;
 import proglog.v1.GetOffsetsRequest;
 import proglog.v1.GetOffsetsResponse;
 import proglog.v1.LogGrpc;
@@ -42,7 +41,6 @@ public final class RemoteLog implements CommitLog {
     }
 
     @Override
-    @Task("4.4")
     public OffsetRange append(Batch batch, Deadline deadline) {
         requireOpen();
         requireTime(deadline);
@@ -60,7 +58,6 @@ public final class RemoteLog implements CommitLog {
         }
     }
 
-    @Task("4.4")
     private static void requireTime(Deadline deadline) {
         if (deadline.hasPassed()) {
             throw new LogUnavailableException("the deadline passed before the append began");

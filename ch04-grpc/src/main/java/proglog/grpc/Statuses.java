@@ -18,7 +18,6 @@ import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerForgottenException;
-import proglog.Task;
 
 /// Translates the four failures of a log to gRPC statuses; [FailureDetails] translates them back.
 ///
@@ -54,7 +53,6 @@ final class Statuses {
     }
 
     /// The status that a client gets for `failure`.
-    @Task("4.1")
     static StatusRuntimeException of(CommitLogException failure) {
         return switch (failure) {
             case OffsetOutOfRangeException out ->
@@ -78,7 +76,6 @@ final class Statuses {
 
     /// The message for a client. It never reveals this machine's file names, which appear in the
     /// messages of corruption and of failures with a cause.
-    @Task("4.1")
     private static String message(CommitLogException failure) {
         return isPrivate(failure)
                 ? switch (failure) {
@@ -96,7 +93,6 @@ final class Statuses {
         return failure instanceof CorruptLogException || failure.getCause() != null;
     }
 
-    @Task("4.1")
     private static Map<String, String> range(OffsetOutOfRangeException failure) {
         return Map.of(
                 "offset", String.valueOf(failure.offset()),
@@ -105,7 +101,6 @@ final class Statuses {
     }
 
     // This is metadata and not a new reason, so that an older client still reads OUTCOME_UNKNOWN.
-    @Task("4.1")
     private static Map<String, String> forgotten(OutcomeUnknownException failure) {
         return failure instanceof ProducerForgottenException
                 ? Map.of(FORGOTTEN, "producer")

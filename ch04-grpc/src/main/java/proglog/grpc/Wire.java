@@ -16,7 +16,6 @@ import proglog.Consistency;
 import proglog.LogRecord;
 import proglog.OffsetRange;
 import proglog.ProducerSequence;
-import proglog.Task;
 import proglog.v1.ConsumeRequest;
 import proglog.v1.ProduceRequest;
 import proglog.v1.ProduceResponse;
@@ -34,7 +33,6 @@ final class Wire {
     private Wire() {}
 
     /// The batch that a request asks to append.
-    @Task("4.1")
     static Batch batch(ProduceRequest request) {
         if (request.hasRecord() == (request.getValuesCount() > 0)) {
             throw new IllegalArgumentException(

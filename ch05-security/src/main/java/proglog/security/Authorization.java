@@ -39,7 +39,6 @@ public final class Authorization implements ServerInterceptor {
     }
 
     @Override
-    @Task("5.4")
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         String method = call.getMethodDescriptor().getFullMethodName();

@@ -5,7 +5,6 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.concurrent.locks.ReentrantLock;
-import proglog.Task;
 
 /// A call that ends as `PERMISSION_DENIED` at the first message after its permission is revoked.
 ///
@@ -63,7 +62,6 @@ final class GuardedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     }
 
     @Override
-    @Task("5.5")
     public void sendMessage(R message) {
         lock.lock();
         try {
@@ -97,7 +95,6 @@ final class GuardedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
         return !denied && super.isReady();
     }
 
-    @Task("5.5")
     private void refuse() {
         unlessDenied(() -> {
             if (!refused && !closed) {
@@ -107,7 +104,6 @@ final class GuardedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
         });
     }
 
-    @Task("5.5")
     private void deny() {
         unlessDenied(() -> {
             if (!closed) {

@@ -3,7 +3,6 @@ package proglog.security;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.ServerCall;
 import java.util.concurrent.atomic.AtomicBoolean;
-import proglog.Task;
 
 /// Passes the requests that a [GuardedCall] admits to the service.
 ///
@@ -22,7 +21,6 @@ final class GuardedListener<Q> extends SimpleForwardingServerCallListener<Q> {
     }
 
     @Override
-    @Task("5.5")
     public void onMessage(Q request) {
         if (isUnary() ? call.admits() : call.admitsMore()) {
             super.onMessage(request);

@@ -1,7 +1,5 @@
 package proglog.security;
 
-import proglog.Task;
-
 /// The cached permission of one call. It asks the authorizer again only after the rules have
 /// changed. Thread-safe.
 final class Permit {
@@ -18,7 +16,6 @@ final class Permit {
     }
 
     /// Whether the call is permitted now. Costs two reads while the rules do not change.
-    @Task("5.4")
     boolean holds() {
         long generation = authorizer.generation(); // read before the check, so never too new
         return generation == permittedAt || isPermittedAt(generation);
@@ -26,7 +23,6 @@ final class Permit {
 
     // Only a positive decision is cached, together with its generation, so no thread can overwrite
     // a newer denial with an older permission.
-    @Task("5.4")
     private boolean isPermittedAt(long generation) {
         for (Action action : access.anyOf()) {
             if (authorizer.permits(subject, access.object(), action)) {

@@ -78,7 +78,6 @@ final class ReloadedFiles<T> implements AutoCloseable {
     }
 
     /// Checks the files for changes now; true if a new value is in effect.
-    @Task("5.3")
     synchronized boolean check() {
         try {
             FileContents contents = FileContents.read(files);
@@ -118,7 +117,6 @@ final class ReloadedFiles<T> implements AutoCloseable {
         return !isRejected && lastFailure == null;
     }
 
-    @Task("5.3")
     private void logOnce(String reason) {
         if (!Objects.equals(reason, lastFailure)) {
             lastFailure = reason;

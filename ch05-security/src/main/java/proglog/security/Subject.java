@@ -56,7 +56,6 @@ public record Subject(String name, Optional<String> distinguishedName) {
     }
 
     /// Throws an `IllegalArgumentException` unless there is exactly one common name.
-    @Task("5.1")
     static Subject of(X500Principal principal) {
         List<String> names = commonNames(principal);
         if (names.size() > 1) {
@@ -71,7 +70,6 @@ public record Subject(String name, Optional<String> distinguishedName) {
     }
 
     // A distinguished name is a list of sets of attributes: CN=a+OU=b is one set of two.
-    @Task("5.1")
     private static List<String> commonNames(X500Principal principal) {
         List<String> names = new ArrayList<>();
         try {

@@ -21,7 +21,6 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
-import proglog.Task;
 
 /// The TLS configuration of each mode, made from one version of the files. Immutable.
 final class TlsContexts {
@@ -90,7 +89,6 @@ final class TlsContexts {
         }
     }
 
-    @Task("5.2")
     private static SslContext forServer(TlsMode mode, TlsMaterial material)
             throws IOException, GeneralSecurityException {
         SSLContext jdk = SSLContext.getInstance(VERSION);
@@ -100,7 +98,6 @@ final class TlsContexts {
         return forNetty(jdk, mode);
     }
 
-    @Task("5.2")
     private static SslContext forClient(TlsMode mode, TlsMaterial material) throws IOException {
         SslContextBuilder builder =
                 SslContextBuilder.forClient()

@@ -70,7 +70,6 @@ final class CallLine {
     }
 
     /// Writes the line, unless it was written before.
-    @Task("6.3")
     void write(Status status) {
         if (!isWritten.compareAndSet(false, true)) {
             return;
@@ -103,7 +102,6 @@ final class CallLine {
         }
     }
 
-    @Task("6.3")
     private static String reason(Status status) {
         String description = status.getDescription();
         return status.isOk() || description == null
@@ -111,7 +109,6 @@ final class CallLine {
                 : " (" + VisibleText.brief(description) + ")";
     }
 
-    @Task("6.3")
     private Level level(Status status, long nanos) {
         if (isServerFailure(status.getCode()) || isSlow(nanos)) {
             return Level.WARN;
@@ -124,7 +121,6 @@ final class CallLine {
         return method.getType().serverSendsOneMessage() && nanos > slow.toNanos();
     }
 
-    @Task("6.3")
     private static boolean isServerFailure(Status.Code code) {
         return switch (code) {
             case UNKNOWN, INTERNAL, DATA_LOSS, UNAVAILABLE, ABORTED -> true;

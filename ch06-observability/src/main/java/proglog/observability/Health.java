@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import proglog.Task;
 
 /// The health of a process: named checks, and whether all of them pass. Thread-safe.
 ///
@@ -68,7 +67,6 @@ public final class Health {
     }
 
     /// Runs all checks, and tells the listeners if the result has changed.
-    @Task("6.4")
     public HealthReport ready() {
         List<HealthReport.Finding> findings = new ArrayList<>(run(ready).checks());
         findings.addFirst(new HealthReport.Finding("server", phase));
@@ -85,7 +83,6 @@ public final class Health {
         }
     }
 
-    @Task("6.4")
     private HealthReport run(List<CheckRunner> checks) {
         long deadline = System.nanoTime() + timeout.toNanos();
         List<CheckRunner> all = List.copyOf(checks);
@@ -93,7 +90,6 @@ public final class Health {
         return new HealthReport(all.stream().map(check -> check.await(deadline, timeout)).toList());
     }
 
-    @Task("6.4")
     private void tell(boolean isReady) {
         synchronized (listeners) {
             if (isReady != told && (phase.isEmpty() || !isReady)) {

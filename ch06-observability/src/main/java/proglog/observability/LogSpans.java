@@ -6,7 +6,6 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Scope;
 import java.util.function.Supplier;
-import proglog.Task;
 
 /// Makes spans for a log's operations in a traced request. Thread-safe.
 ///
@@ -30,7 +29,6 @@ final class LogSpans {
     }
 
     /// Runs `work` in a span of its own.
-    @Task("6.1")
     <T> T around(String name, long records, Supplier<T> work) {
         Span span = tracer.spanBuilder(name).setAttribute(RECORDS, records).startSpan();
         try (Scope _ = span.makeCurrent()) {

@@ -14,7 +14,6 @@ import proglog.LogCursor;
 import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
-import proglog.Task;
 
 /// A log that measures another log: it counts and times the operations, and adds a span for each
 /// append and read to the trace of the current request. Thread-safe.
@@ -82,7 +81,6 @@ public final class MeteredLog implements CommitLog {
                 : timed(batch, deadline);
     }
 
-    @Task("6.2")
     private OffsetRange timed(Batch batch, Deadline deadline) {
         long begun = System.nanoTime();
         try {
@@ -111,7 +109,6 @@ public final class MeteredLog implements CommitLog {
                 : counted(offset, consistency, deadline);
     }
 
-    @Task("6.2")
     private LogRecord counted(long offset, Consistency consistency, Deadline deadline) {
         LogSpans.at(offset);
         try {
@@ -135,7 +132,6 @@ public final class MeteredLog implements CommitLog {
     }
 
     @Override
-    @Task("6.2")
     public LogCursor follow(long offset) {
         try {
             return new MeteredCursor(log.follow(offset), metrics);

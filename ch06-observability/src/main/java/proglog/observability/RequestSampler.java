@@ -8,7 +8,6 @@ import io.opentelemetry.sdk.trace.samplers.Sampler;
 import io.opentelemetry.sdk.trace.samplers.SamplingResult;
 import java.util.List;
 import java.util.Set;
-import proglog.Task;
 
 /// Samples every request that appends; another sampler decides on the others. Immutable.
 final class RequestSampler implements Sampler {
@@ -35,7 +34,6 @@ final class RequestSampler implements Sampler {
     }
 
     @Override
-    @Task("6.1")
     public SamplingResult shouldSample(
             Context parent,
             String traceId,

@@ -11,7 +11,6 @@ import org.slf4j.LoggerFactory;
 import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.LogCursor;
-import proglog.Task;
 
 /// Copies the logs of other members, with one thread for each. Thread-safe.
 final class Copies implements Consumer<MembershipEvent>, AutoCloseable {
@@ -30,7 +29,6 @@ final class Copies implements Consumer<MembershipEvent>, AutoCloseable {
     }
 
     @Override
-    @Task("7.4")
     public void accept(MembershipEvent event) {
         switch (event) {
             case MembershipEvent.Joined(Member member) -> start(member);
@@ -39,7 +37,6 @@ final class Copies implements Consumer<MembershipEvent>, AutoCloseable {
         }
     }
 
-    @Task("7.4")
     private synchronized void start(Member member) {
         Thread running = threads.get(member.name());
         if (running == null || !running.isAlive()) {
@@ -49,7 +46,6 @@ final class Copies implements Consumer<MembershipEvent>, AutoCloseable {
         }
     }
 
-    @Task("7.4")
     private void copyFrom(Member member) {
         logger.info("copying the log of {}", member.name());
         try (CommitLog peer = peers.apply(member);
@@ -71,7 +67,6 @@ final class Copies implements Consumer<MembershipEvent>, AutoCloseable {
         return Thread.currentThread().equals(threads.get(member.name()));
     }
 
-    @Task("7.4")
     private void stop(String name) {
         Thread thread;
         synchronized (this) {

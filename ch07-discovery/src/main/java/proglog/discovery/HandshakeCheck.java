@@ -2,7 +2,6 @@ package proglog.discovery;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import proglog.Task;
 
 /// Decides which nodes this one connects with. Immutable; it reads the current view.
 ///
@@ -10,7 +9,6 @@ import proglog.Task;
 /// the same name and the same address is the same node after a restart.
 record HandshakeCheck(Hello self, Supplier<MembershipView> view) {
 
-    @Task("7.2")
     Verdict judge(Hello other) {
         if (!other.clusterId().equals(self.clusterId())) {
             return new Verdict.Refused(
@@ -33,7 +31,6 @@ record HandshakeCheck(Hello self, Supplier<MembershipView> view) {
                 .orElseGet(Verdict.Welcome::new);
     }
 
-    @Task("7.2")
     private Optional<String> holder(String name) {
         return name.equals(self.name())
                 ? Optional.of(self.address())

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import proglog.Task;
 
 /// The last known state of every other member that was ever seen. Immutable.
 ///
@@ -23,7 +22,6 @@ record MembershipView(Map<String, MemberState> byName) {
     static final MembershipView EMPTY = new MembershipView(Map.of());
 
     /// The view that results from observing exactly the members in `seen`.
-    @Task("7.1")
     MembershipView next(Collection<MemberState> seen) {
         Map<String, MemberState> next = new TreeMap<>();
         byName.forEach((name, known) -> next.put(name, known.unseen()));
@@ -34,7 +32,6 @@ record MembershipView(Map<String, MemberState> byName) {
     }
 
     // Older gossip may arrive after the news that the member has left.
-    @Task("7.1")
     private static MemberState newer(MemberState known, MemberState now) {
         return known.status() == MemberStatus.LEFT && known.startId().equals(now.startId())
                 ? known
@@ -43,7 +40,6 @@ record MembershipView(Map<String, MemberState> byName) {
 
     /// The events that lead from the view `told` to this one, sorted by name. A member that joined
     /// and left in between causes no event.
-    @Task("7.1")
     List<MembershipEvent> since(MembershipView told) {
         List<MembershipEvent> events = new ArrayList<>();
         byName.forEach((name, now) -> {
@@ -53,7 +49,6 @@ record MembershipView(Map<String, MemberState> byName) {
         return events;
     }
 
-    @Task("7.1")
     private static Optional<MembershipEvent> event(Optional<MemberState> before, MemberState now) {
         boolean hasChanged =
                 now.isAlive() ? before.filter(now::isSameMember).isEmpty() : before.isPresent();

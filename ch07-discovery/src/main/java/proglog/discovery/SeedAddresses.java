@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
 import proglog.HostPort;
-import proglog.Task;
 
 /// The seed addresses: where members may be. For a DNS name, these are all addresses that it has or
 /// had. Not thread-safe.
@@ -39,7 +38,6 @@ final class SeedAddresses {
 
     /// Looks the names up, and returns all seed addresses. An address stays when a later look-up
     /// does not return it, because a response may be incomplete; a name keeps at most 64 addresses.
-    @Task("7.3")
     Set<String> look() {
         Set<String> places = new LinkedHashSet<>();
         for (String place : join) {
@@ -52,7 +50,6 @@ final class SeedAddresses {
         return places;
     }
 
-    @Task("7.3")
     private Set<String> lookUp(HostPort name) {
         SequencedSet<String> known = found.computeIfAbsent(name, _ -> new LinkedHashSet<>());
         try {

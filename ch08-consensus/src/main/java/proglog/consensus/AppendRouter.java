@@ -10,7 +10,6 @@ import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerForgottenException;
 import proglog.ProducerSequence;
-import proglog.Task;
 import proglog.consensus.routing.Acknowledged;
 import proglog.consensus.routing.Forwarding;
 import proglog.consensus.routing.LeaderWatch;
@@ -40,7 +39,6 @@ final class AppendRouter {
 
     /// Appends `batch`. Retries until the caller's deadline `asked`, but no longer than
     /// [ReplicatedLogConfig#patience].
-    @Task("8.5")
     Acknowledged append(Batch batch, Deadline asked) {
         Deadline deadline = earlier(asked, config.patience());
         Optional<CommitLogException> doubt = Optional.empty();

@@ -6,7 +6,6 @@ import proglog.Batch;
 import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.ProducerSequence;
-import proglog.Task;
 
 /// A batch of values as a command. Immutable, except for the time, which the leader sets once,
 /// before it proposes the command.
@@ -45,7 +44,6 @@ public final class BatchCommand {
     }
 
     /// Encodes `batch`. [#stamp] sets the time in the array.
-    @Task("8.1")
     static byte[] encode(Batch batch) {
         long size = LENGTHS + 4L * batch.size();
         for (Bytes value : batch.values()) {
@@ -96,7 +94,6 @@ public final class BatchCommand {
         return new BatchCommand(command, view, count);
     }
 
-    @Task("8.1")
     private static void requireLengths(ByteBuffer view, int count) {
         long expected = LENGTHS + 4L * count;
         boolean isValid = true;

@@ -16,7 +16,6 @@ import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
-import proglog.Task;
 import proglog.consensus.records.AppliedRecords;
 import proglog.consensus.records.RaftLogReader;
 import proglog.consensus.routing.Acknowledged;
@@ -94,7 +93,6 @@ public final class LeaderAppender {
     }
 
     // Check `inFlight` first: within a term, a batch stays there until it is applied or rejected.
-    @Task("8.4")
     private CompletableFuture<Acknowledged> proposeOnce(ProducerSequence sequence, byte[] command) {
         CompletableFuture<Acknowledged> earlier = inFlight.get(sequence);
         if (earlier != null && !earlier.isDone()) {
@@ -116,7 +114,6 @@ public final class LeaderAppender {
 
     // A batch with an unknown outcome stays in flight until it is applied, or until the next term:
     // by then, every entry of this term has been applied or is lost permanently.
-    @Task("8.4")
     private void ended(
             ProducerSequence sequence,
             CompletableFuture<Acknowledged> begun,

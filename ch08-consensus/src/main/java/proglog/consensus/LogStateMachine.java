@@ -15,7 +15,6 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
 import proglog.Producers;
-import proglog.Task;
 import proglog.consensus.positions.PositionCommand;
 import proglog.consensus.positions.SavedPositions;
 import proglog.consensus.records.AppliedRecords;
@@ -85,7 +84,6 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
         }
     }
 
-    @Task("8.2")
     private OffsetRange count(long index, BatchCommand batch) {
         lock.lock();
         try {
@@ -106,7 +104,6 @@ final class LogStateMachine implements StateMachine<OffsetRange> {
 
     // The leader checked for duplicates before it proposed. So a batch that is older than the
     // remembered batches, or comes from an evicted producer, is new.
-    @Task("8.2")
     private Optional<OffsetRange> earlier(ProducerSequence sequence) {
         if (records.keepsEveryCommand()) {
             return Optional.empty();

@@ -7,7 +7,6 @@ import java.util.Queue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import proglog.HighWaterMark;
-import proglog.Task;
 
 /// The offset up to which this node's records can be read: they are applied, and on its own disk.
 /// Thread-safe.
@@ -44,7 +43,6 @@ public final class ReadableOffsets {
     ///
     /// Two threads may call this at once. The later one sees the other's write, so no advance is
     /// lost. The mark never decreases, because Raft truncates only entries that were not applied.
-    @Task("8.3")
     public void move() {
         // Order matters: an entry that is truncated between the two reads was not applied.
         long agreed = applied;
@@ -61,7 +59,6 @@ public final class ReadableOffsets {
     }
 
     /// Runs `action` when everything below `nextOffset` can be read, or when this is closed.
-    @Task("8.3")
     public void whenReadable(long nextOffset, Runnable action) {
         if (!isDone(nextOffset)) {
             lock.lock();
@@ -104,7 +101,6 @@ public final class ReadableOffsets {
         }
     }
 
-    @Task("8.3")
     private Optional<Waiting> poll(long next) {
         lock.lock();
         try {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import proglog.Task;
 
 /// A change of the voters. Immutable.
 sealed interface VoterChange {
@@ -30,7 +29,6 @@ sealed interface VoterChange {
     /// @param left the names of members that left the cluster
     /// @param failed the names of members that failed
     /// @param tried the changes that were tried before
-    @Task("8.6")
     static Optional<VoterChange> next(
             String self,
             List<ClusterNode> voters,

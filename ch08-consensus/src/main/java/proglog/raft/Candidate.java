@@ -2,7 +2,6 @@ package proglog.raft;
 
 import java.util.Set;
 import java.util.TreeSet;
-import proglog.Task;
 
 /// Asks for votes: figure 2, "Rules for Servers", "Candidates". Lives for one election. Not
 /// thread-safe.
@@ -16,7 +15,6 @@ final class Candidate implements ServerRole {
     }
 
     /// On conversion to candidate, start election.
-    @Task("8b")
     void startElection() {
         // Increment currentTerm
         state.enterTerm(state.currentTerm() + 1);
@@ -39,7 +37,6 @@ final class Candidate implements ServerRole {
     }
 
     /// Counts a vote. Returns whether this server has won.
-    @Task("8b")
     boolean hasWon(RequestVote.Reply reply) {
         if (reply.voteGranted()) {
             votes.add(reply.from());

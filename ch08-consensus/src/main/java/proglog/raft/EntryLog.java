@@ -2,7 +2,6 @@ package proglog.raft;
 
 import java.util.ArrayList;
 import java.util.List;
-import proglog.Task;
 
 /// The paper's log[]: the entries after the last snapshot, in memory. Not thread-safe.
 ///
@@ -78,14 +77,12 @@ public final class EntryLog {
 
     /// Whether a log that ends like this is at least as up-to-date as this one: the later last term
     /// wins, and with equal terms the longer log (§5.4.1).
-    @Task("8a")
     boolean isUpToDate(long lastLogIndex, long lastLogTerm) {
         return lastLogTerm == lastTerm() ? lastLogIndex >= lastIndex() : lastLogTerm > lastTerm();
     }
 
     /// The last index at which a log can match this one, given that it does not match at `index`.
     /// The whole term of the conflicting entry is skipped (§5.3, end).
-    @Task("8d")
     long lastPossibleMatch(long index) {
         if (index > lastIndex()) {
             return lastIndex();
@@ -134,7 +131,6 @@ public final class EntryLog {
     }
 
     /// Drops the entries that `newer` covers.
-    @Task("8g")
     void compact(Snapshot newer) {
         entries.subList(0, (int) (newer.lastIncludedIndex() - snapshot.lastIncludedIndex()))
                 .clear();
@@ -143,7 +139,6 @@ public final class EntryLog {
     }
 
     /// Replaces the whole log.
-    @Task("8g")
     void reset(Snapshot newer) {
         entries.clear();
         snapshot = newer;

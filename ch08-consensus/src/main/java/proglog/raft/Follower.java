@@ -1,7 +1,5 @@
 package proglog.raft;
 
-import proglog.Task;
-
 /// Responds to RPCs from candidates and leaders: figure 2, "RequestVote RPC" and "AppendEntries
 /// RPC". A server does this in every role. Not thread-safe.
 final class Follower implements ServerRole {
@@ -13,7 +11,6 @@ final class Follower implements ServerRole {
     }
 
     /// Responds to a candidate that asks for this server's vote.
-    @Task("8a")
     void answer(RequestVote request) {
         // 1. Reply false if term < currentTerm (§5.1)
         boolean isCurrent = request.term() >= state.currentTerm();
@@ -36,7 +33,6 @@ final class Follower implements ServerRole {
     }
 
     /// Accepts a leader's entries if the log before them matches the leader's log.
-    @Task("8c")
     void accept(AppendEntries request) {
         EntryLog log = state.log();
         // 1. Reply false if term < currentTerm (§5.1)

@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import proglog.Task;
 
 /// Replicates its log and decides what is committed: figure 2, "Rules for Servers", "Leaders".
 /// Lives for one term. Not thread-safe.
@@ -48,7 +47,6 @@ final class Leader {
     }
 
     /// Returns the index of the new entry.
-    @Task("8e")
     long append(LogEntry.Content content) {
         // If command received from client: append entry to local log, respond after entry applied
         // to state machine (§5.3)
@@ -114,7 +112,6 @@ final class Leader {
     }
 
     /// Records how far a follower's log matches, or backs up to an index where it may match.
-    @Task("8d")
     private void updateIndexes(AppendEntries.Reply reply) {
         String follower = reply.from();
         if (reply.success()) {
@@ -135,7 +132,6 @@ final class Leader {
     }
 
     /// Commits what a majority has, up to an entry of the current term.
-    @Task("8e")
     private void advanceCommitIndex() {
         // If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and
         // log[N].term == currentTerm: set commitIndex = N (§5.3, §5.4).

@@ -2,7 +2,6 @@ package proglog.raft;
 
 import java.util.HashMap;
 import java.util.Map;
-import proglog.Task;
 
 /// Tracks a leader's RPCs and their responses, which show when a follower can be sent more, and
 /// whether a majority still follows the leader. Not thread-safe.
@@ -67,7 +66,6 @@ final class LeaderCalls {
 
     /// Whether a majority has responded within an election timeout. A leader that cannot reach a
     /// majority steps down, so that its clients look for another leader (thesis, section 6.2).
-    @Task("8f")
     boolean hasMajority() {
         long now = state.timer().nowMillis();
         return now - majority(heardMillis, electedMillis, now)

@@ -3,7 +3,6 @@ package proglog.raft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import proglog.Task;
 
 /// What a server does with a message or a timeout, in whatever role it is: figure 2, "Rules for
 /// Servers", "All Servers". Not thread-safe.
@@ -27,7 +26,6 @@ final class ServerRules {
     }
 
     /// Handles a message from any server.
-    @Task("8f")
     void receive(Message message) {
         // If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
         // follower (§5.1)
@@ -98,7 +96,6 @@ final class ServerRules {
     }
 
     /// If AppendEntries RPC received from new leader: convert to follower.
-    @Task("8f")
     private void followSenderOf(Message.Request request) {
         if (request.term() == state.currentTerm()) {
             state.follow(request.from());
@@ -108,7 +105,6 @@ final class ServerRules {
     }
 
     /// Leaves the current role. A former leader gives the other servers time to elect a new one.
-    @Task("8f")
     void becomeFollower() {
         if (role instanceof Leading) {
             state.follow(ServerState.NOBODY);

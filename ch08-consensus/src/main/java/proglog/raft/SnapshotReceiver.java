@@ -3,7 +3,6 @@ package proglog.raft;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import proglog.Bytes;
-import proglog.Task;
 
 /// Installs a leader's snapshot: figure 13, "InstallSnapshot RPC". Not thread-safe.
 final class SnapshotReceiver {
@@ -39,7 +38,6 @@ final class SnapshotReceiver {
 
     /// Appends a chunk to the earlier chunks. Drops the chunk and returns false if it is out of
     /// order.
-    @Task("8g")
     private boolean write(InstallSnapshot request) {
         // 2. Create new snapshot file if first chunk (offset is 0)
         if (request.offset() == 0) {
@@ -57,7 +55,6 @@ final class SnapshotReceiver {
     }
 
     /// Installs the snapshot once `request` has delivered the last chunk.
-    @Task("8g")
     private void install(InstallSnapshot request) {
         long index = request.lastIncludedIndex();
         // 6. If existing log entry has same index and term as snapshot's last included entry,

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
-import proglog.Task;
 
 /// The servers that vote: the paper's cluster configuration. Immutable.
 ///
@@ -45,7 +44,6 @@ public final class VoterSet implements LogEntry.Content {
     }
 
     /// Whether `some` holds more than half of the voters. Non-voters do not count.
-    @Task("8b")
     boolean isMajority(Set<String> some) {
         int count = 0;
         for (String server : servers) {
@@ -57,7 +55,6 @@ public final class VoterSet implements LogEntry.Content {
     }
 
     /// The highest number that a majority has reached, when `reached` says how far each voter is.
-    @Task("8e")
     long reachedByMajority(ToLongFunction<String> reached) {
         long[] ascending = new long[servers.size()];
         for (int i = 0; i < ascending.length; i++) {

@@ -11,7 +11,6 @@ import proglog.CorruptLogException;
 import proglog.LogUnavailableException;
 import proglog.ProducerSequence;
 import proglog.Producers;
-import proglog.Task;
 import proglog.grpc.NotPermittedException;
 
 /// The batches of a producer that have no result yet, in the order of their sends. Decides which
@@ -100,7 +99,6 @@ final class BatchQueue {
     ///
     /// With several batches in flight, the failure does not say which one was rejected. Then the
     /// batches are sent one at a time, until the rejection recurs.
-    @Task("9.4")
     Optional<ProducerBatch> ended(RuntimeException failure) {
         boolean isRefused =
                 failure instanceof NotPermittedException
@@ -142,7 +140,6 @@ final class BatchQueue {
         takeBack(true);
     }
 
-    @Task("9.4")
     private void takeBack(boolean mayBeStored) {
         failures++;
         if (mayBeStored) {
@@ -151,7 +148,6 @@ final class BatchQueue {
         requeue();
     }
 
-    @Task("9.4")
     private void requeue() {
         hasAnswered = false;
         while (!inFlight.isEmpty()) {

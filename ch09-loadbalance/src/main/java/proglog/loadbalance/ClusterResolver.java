@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import proglog.Task;
 import proglog.grpc.Reasons;
 import proglog.grpc.ServerInfo;
 
@@ -86,7 +85,6 @@ final class ClusterResolver extends NameResolver implements ServerWatch.Listener
     }
 
     @Override
-    @Task("9.2")
     public void lost(String address, Status reason) {
         views.lost(address);
         if (known.isEmpty()) {

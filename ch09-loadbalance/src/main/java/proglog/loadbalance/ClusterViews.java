@@ -3,7 +3,6 @@ package proglog.loadbalance;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import proglog.Task;
 
 /// The latest response of each server about the cluster, and the best of them. Not thread-safe.
 final class ClusterViews {
@@ -35,7 +34,6 @@ final class ClusterViews {
     }
 
     /// The best response. Prefers one that names a leader, then the highest term, then the newest.
-    @Task("9.1")
     Optional<Best> best() {
         Optional<Best> best = Optional.empty();
         for (Map.Entry<String, ClusterMembers> next : views.entrySet()) {
@@ -46,7 +44,6 @@ final class ClusterViews {
         return best;
     }
 
-    @Task("9.1")
     private static boolean isOutdated(ClusterMembers view, ClusterMembers other) {
         return view.hasLeader() == other.hasLeader()
                 ? view.term() < other.term()

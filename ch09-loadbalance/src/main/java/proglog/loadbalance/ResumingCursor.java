@@ -8,7 +8,6 @@ import proglog.Deadline;
 import proglog.LogCursor;
 import proglog.LogRecord;
 import proglog.LogUnavailableException;
-import proglog.Task;
 import proglog.grpc.LogReplacedException;
 import proglog.grpc.NotPermittedException;
 
@@ -45,7 +44,6 @@ final class ResumingCursor implements LogCursor {
     }
 
     @Override
-    @Task("9.5")
     public LogRecord next() throws InterruptedException {
         for (int tries = 0; ahead.isEmpty(); tries++) {
             try {
@@ -85,7 +83,6 @@ final class ResumingCursor implements LogCursor {
         return Optional.of(next());
     }
 
-    @Task("9.5")
     private LogCursor cursor() {
         if (isClosed) {
             throw LogUnavailableException.closed();
@@ -95,7 +92,6 @@ final class ResumingCursor implements LogCursor {
         return open;
     }
 
-    @Task("9.5")
     private void pauseAfter(LogUnavailableException lost, int tries) throws InterruptedException {
         boolean mayMend = !isClosed && !(lost instanceof LogReplacedException);
         if (mayMend && attempts.pause(tries, Deadline.never())) {

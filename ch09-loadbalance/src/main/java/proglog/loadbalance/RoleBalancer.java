@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import proglog.Task;
 
 /// Keeps a connection to each server of the cluster, and gives gRPC a new [RolePicker] whenever a
 /// connection or the leader changes. gRPC calls it in its synchronization context only.
@@ -30,7 +29,6 @@ final class RoleBalancer extends LoadBalancer {
     }
 
     @Override
-    @Task("9.2")
     public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
         Map<String, EquivalentAddressGroup> servers = new LinkedHashMap<>();
         resolved.getAddresses().forEach(server -> servers.put(Roles.address(server), server));
@@ -57,7 +55,6 @@ final class RoleBalancer extends LoadBalancer {
         return leader.map(connections::get);
     }
 
-    @Task("9.2")
     private void show() {
         Optional<ServerConnection> leading = leading();
         List<Subchannel> followers =

@@ -7,7 +7,6 @@ import io.grpc.LoadBalancer.SubchannelPicker;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import proglog.Task;
 
 /// Picks the connection for a call: to the leader, or to the followers round-robin. The picker has
 /// only connections that are ready. A call that finds no connection waits for the next picker.
@@ -29,7 +28,6 @@ final class RolePicker extends SubchannelPicker {
     }
 
     @Override
-    @Task("9.1")
     public PickResult pickSubchannel(PickSubchannelArgs call) {
         Optional<Subchannel> picked =
                 switch (RoutingRule.of(call.getMethodDescriptor().getFullMethodName())) {
@@ -40,7 +38,6 @@ final class RolePicker extends SubchannelPicker {
         return picked.map(PickResult::withSubchannel).orElseGet(PickResult::withNoResult);
     }
 
-    @Task("9.1")
     private Optional<Subchannel> nextFollower() {
         return followers.isEmpty()
                 ? Optional.empty()

@@ -1,7 +1,5 @@
 package proglog.loadbalance;
 
-import proglog.Task;
-
 /// Which server handles a call.
 enum RoutingRule {
     /// Calls that change state, or must see the newest state.
@@ -12,7 +10,6 @@ enum RoutingRule {
     ANYONE;
 
     /// Which server handles a call of `method`, such as `log.v1.Log/Produce`.
-    @Task("9.1")
     static RoutingRule of(String method) {
         return switch (method) {
             case "log.v1.Log/Produce",

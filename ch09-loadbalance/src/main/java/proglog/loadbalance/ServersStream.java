@@ -6,7 +6,6 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import proglog.Task;
 import proglog.cluster.v1.Server;
 import proglog.cluster.v1.WatchServersResponse;
 import proglog.consensus.ClusterNode;
@@ -57,7 +56,6 @@ final class ServersStream {
         }
     }
 
-    @Task("9.3")
     private void pump() throws InterruptedException {
         Optional<WatchServersResponse> told = Optional.empty();
         while (true) {
@@ -76,7 +74,6 @@ final class ServersStream {
         }
     }
 
-    @Task("9.3")
     private WatchServersResponse now() {
         List<ClusterNode> nodes = consensus.nodes(); // first: its wait may use up an unpark
         Leadership leadership = consensus.leadership();

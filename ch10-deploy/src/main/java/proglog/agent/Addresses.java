@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import proglog.HostPort;
-import proglog.Task;
 import proglog.consensus.ClusterNode;
 
 /// The addresses a node listens on, and those it advertises. Immutable.
@@ -18,7 +17,6 @@ record Addresses(Configuration settings) {
     private static final String HOST_ONLY = "a host's name or address, without a port";
 
     /// The node as other nodes know it: its name, and its addresses for nodes and for clients.
-    @Task("10.1")
     ClusterNode self() {
         String clients = settings.text(Setting.ADVERTISE_RPC_ADDR);
         return new ClusterNode(
@@ -33,7 +31,6 @@ record Addresses(Configuration settings) {
 
     /// The host that other nodes use. Rejects a wildcard address such as `0.0.0.0`, which others
     /// cannot call.
-    @Task("10.1")
     String host() {
         String advertised = settings.text(Setting.ADVERTISE_ADDR);
         if (!advertised.isEmpty()) {

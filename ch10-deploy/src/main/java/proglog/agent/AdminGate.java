@@ -60,7 +60,6 @@ final class AdminGate implements Filter {
     }
 
     /// The reason to reject `request`, if there is one.
-    @Task("10.2")
     Optional<String> refusal(Request request) {
         if (isOpen && OPEN.contains(request.path()) && READING.contains(request.method())) {
             return Optional.empty();
@@ -74,7 +73,6 @@ final class AdminGate implements Filter {
         return refusalOfBrowser(request);
     }
 
-    @Task("10.2")
     private Optional<String> refusalOfSubject(Request request) {
         Subject subject = Subject.certified(request.caller().certificate().orElseThrow());
         Action action = action(request);
@@ -83,7 +81,6 @@ final class AdminGate implements Filter {
                 : Optional.of("%s is not permitted to %s".formatted(subject, action.policyName()));
     }
 
-    @Task("10.2")
     private static Action action(Request request) {
         if (!READING.contains(request.method())) {
             return Action.PRODUCE;
@@ -91,7 +88,6 @@ final class AdminGate implements Filter {
         return INSPECTING.contains(request.path()) ? Action.INSPECT : Action.CONSUME;
     }
 
-    @Task("10.2")
     private static Optional<String> refusalOfBrowser(Request request) {
         String host = request.header("host");
         if (!LOCAL_NAMES.contains(withoutPort(host))) {

@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
-import proglog.Task;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedNode;
 import proglog.consensus.node.NodeWiring;
@@ -186,7 +185,6 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    @Task("10.3")
     private void drain() {
         health.stopping();
         await(config.drainDelay());

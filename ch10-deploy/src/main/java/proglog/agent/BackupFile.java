@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipException;
-import proglog.Task;
 
 /// A backup file. Immutable.
 ///
@@ -67,7 +66,6 @@ record BackupFile(Path path, BackupSource.Opener opener) {
         return read(reader);
     }
 
-    @Task("10.4")
     private Content read(FileReader reader) throws IOException {
         CRC32C checksum = new CRC32C();
         try (DataInputStream plain = new DataInputStream(new BufferedInputStream(opener.open()))) {
@@ -96,7 +94,6 @@ record BackupFile(Path path, BackupSource.Opener opener) {
         }
     }
 
-    @Task("10.4")
     private void requireVersion(DataInputStream in) throws IOException {
         if (in.readInt() != MAGIC) {
             throw new IOException(

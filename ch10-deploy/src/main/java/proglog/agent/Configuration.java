@@ -9,7 +9,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import proglog.Task;
 import proglog.console.SettingView;
 
 /// The value and origin of every setting. Flags override the environment, which overrides the file,
@@ -61,7 +60,6 @@ public final class Configuration {
                 : new Given(setting.fallback(), "default");
     }
 
-    @Task("10.1")
     private static Map<Setting, Given> set(
             Map<Setting, String> flags, Map<String, String> environment) {
         Map<Setting, Given> set = new EnumMap<>(Setting.class);

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import proglog.Task;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 import proglog.v1.GetServersRequest;
@@ -43,7 +42,6 @@ final class ClusterProbe implements AutoCloseable {
 
     // A node that has just started knows the addresses of the others before it has read their names
     // from its log.
-    @Task("10.3")
     static Optional<String> leader(List<Server> servers, String self, int voters) {
         boolean takesPart = servers.stream().anyMatch(each -> each.getId().equals(self));
         boolean knowsAll = servers.stream().noneMatch(each -> each.getRpcAddr().isEmpty());

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import proglog.Task;
 import proglog.consensus.ClusterNode;
 
 /// The cluster as seen by this node: its own status and those of its peers. Thread-safe.
@@ -84,7 +83,6 @@ final class ClusterView {
     }
 
     // A deposed leader still reports that it leads, but in a lower term.
-    @Task("10.3")
     private static Optional<NodeStatus> leader(Collection<NodeStatus> answers) {
         return answers.stream()
                 .filter(status -> status.role().equals("leader"))
@@ -122,7 +120,6 @@ final class ClusterView {
     }
 
     // How many entries `name` is behind; -1 if it never responded.
-    @Task("10.3")
     private static long lag(
             String name,
             Optional<NodeStatus> status,

@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import proglog.Task;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Member;
 
@@ -183,7 +182,6 @@ final class ConsumerGroup {
     }
 
     /// Removes the members that have timed out, and ends a rebalance once all members have joined.
-    @Task("10.9")
     void tick(long now) {
         invited.values().removeIf(until -> until <= now);
         long patience =

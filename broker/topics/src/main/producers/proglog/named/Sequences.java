@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.Producers;
-import proglog.Task;
 import proglog.named.BatchTable.Row;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Recovery;
@@ -151,7 +150,6 @@ final class Sequences {
         return earlier;
     }
 
-    @Task("10.8")
     private void requireNext(long producer, List<Sent> known, Sent batch) {
         if (known.isEmpty()) {
             return;
