@@ -37,7 +37,7 @@ jobs:
           - speed
           - fuzzing
           - reproducible
-          - course-tasks
+          - course-stages
           - course-proof
           - course-walk
           - course-exam

@@ -13,7 +13,7 @@
 
   <artifactId>workbook</artifactId>
   <name>Proglog workbook</name>
-  <description>./learn: starters, checks, hints and planted faults for readers of the chapters.</description>
+  <description>./learn: starters, checks, hints and planted bugs for readers of the chapters.</description>
 
   <properties>
     <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>

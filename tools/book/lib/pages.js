@@ -33,7 +33,6 @@ export const numberOf = (file) => (file.startsWith(LAST_PART) ? 11 : Number(file
 /** What a sentence calls the chapter of a file. */
 export const chapterOf = (file) => (file.startsWith(LAST_PART) ? 'the last part' : `chapter ${numberOf(file)}`)
 
-const tasks = chapters.map((file) => file.replace('README.md', 'tasks/TASKS.md'))
 const decisions = files('docs/decisions', /^\d{4}-.*\.md$/)
 
 // The manual's front page links to each of its pages, and so gives their order.
@@ -60,7 +59,6 @@ export const lessons = chapters.flatMap((file) => [
 export const groups = [
   { text: 'Begin', pages: ['README.md', 'docs/architecture.md', '/glossary'] },
   { text: 'Chapters', pages: lessons },
-  { text: 'More tasks', collapsed: true, pages: tasks },
   { text: 'Examples', pages: readmes('examples', /./) },
   { text: 'The manual', isManual: true, pages: [MANUAL, ...inManual('tutorial')] },
   { text: 'Guides', isManual: true, collapsed: true, pages: [...inManual('guides'), KIND] },
@@ -123,7 +121,6 @@ export function nameOf(page) {
   if (page === 'README.md') return 'Welcome'
   if (page === MANUAL) return 'Contents'
   if (page === 'docs/decisions/README.md') return 'All decisions'
-  if (tasks.includes(page)) return `Tasks of ${chapterOf(page)}`
   return titleOf(page)
     .replace(/^(Chapter \d+|The last part): /, `${numberOf(page)} · `)
     .replace(/^Example: /, '')

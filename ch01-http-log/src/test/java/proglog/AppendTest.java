@@ -6,29 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Task 1.1: [InMemoryLog#append], without deadlines and repetitions.
-@Tag("task-1.1")
+/// [InMemoryLog#append], without deadlines and repetitions.
 final class AppendTest {
-
-    private static final String SECTION = "see TASKS.md, Task 1.1";
 
     private final HoldingClock clock = new HoldingClock();
     private final InMemoryLog log = new InMemoryLog(clock);
 
     @Test
     void givesTheFirstRecordOffsetZero() {
-        assertThat(log.append(Bytes.utf8("a"))).as(SECTION).isZero();
+        assertThat(log.append(Bytes.utf8("a"))).isZero();
     }
 
     @Test
     void givesEachRecordTheNextOffset() {
         log.append(Bytes.utf8("a"));
 
-        assertThat(log.append(Bytes.utf8("b"))).as(SECTION).isEqualTo(1);
-        assertThat(log.append(Bytes.utf8("c"))).as(SECTION).isEqualTo(2);
+        assertThat(log.append(Bytes.utf8("b"))).isEqualTo(1);
+        assertThat(log.append(Bytes.utf8("c"))).isEqualTo(2);
     }
 
     @Test
@@ -37,8 +33,8 @@ final class AppendTest {
 
         OffsetRange batch = log.append(List.of(Bytes.utf8("b"), Bytes.utf8("c")));
 
-        assertThat(batch).as(SECTION).isEqualTo(new OffsetRange(1, 3));
-        assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(0, 3));
+        assertThat(batch).isEqualTo(new OffsetRange(1, 3));
+        assertThat(log.offsets()).isEqualTo(new OffsetRange(0, 3));
     }
 
     @Test
@@ -51,8 +47,8 @@ final class AppendTest {
         second.awaitBlocked();
         clock.release();
 
-        assertThat(first.result()).as(SECTION).isZero();
-        assertThat(second.result()).as(SECTION).isEqualTo(1);
+        assertThat(first.result()).isZero();
+        assertThat(second.result()).isEqualTo(1);
     }
 
     @Test
@@ -64,9 +60,9 @@ final class AppendTest {
         OffsetRange before = log.offsets();
         clock.release();
 
-        assertThat(writer.result()).as(SECTION).isZero();
+        assertThat(writer.result()).isZero();
         assertThat(before.next()).as("the mark before the first record was stored").isZero();
-        assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(0, 1));
+        assertThat(log.offsets()).isEqualTo(new OffsetRange(0, 1));
     }
 
     @Test
@@ -81,8 +77,8 @@ final class AppendTest {
         log.append(Bytes.utf8("c"));
 
         Instant first = log.read(0).appendedAt();
-        assertThat(log.read(1).appendedAt()).as(SECTION).isEqualTo(first);
-        assertThat(log.read(2).appendedAt()).as(SECTION).isEqualTo(first.plus(Duration.ofHours(1)));
+        assertThat(log.read(1).appendedAt()).isEqualTo(first);
+        assertThat(log.read(2).appendedAt()).isEqualTo(first.plus(Duration.ofHours(1)));
     }
 
     @Test
@@ -90,7 +86,6 @@ final class AppendTest {
         log.close();
 
         assertThatThrownBy(() -> log.append(Bytes.utf8("a")))
-                .as(SECTION)
                 .isInstanceOf(LogUnavailableException.class);
     }
 }

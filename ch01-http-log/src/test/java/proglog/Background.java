@@ -19,7 +19,6 @@ public final class Background<T> implements AutoCloseable {
     // less time, and set the property: an interrupt does not end a wait for a condition.
     private static final Duration TIMEOUT =
             Duration.ofSeconds(Long.getLong("proglog.test.patience", 90));
-    // Less than the 30 s after which ./learn ends a test, so that a reader sees the explanation.
     private static final Duration TASK_TIMEOUT =
             Duration.ofSeconds(Math.min(25, TIMEOUT.toSeconds()));
     private static final long SHORTEST_PAUSE = TimeUnit.MICROSECONDS.toNanos(100);

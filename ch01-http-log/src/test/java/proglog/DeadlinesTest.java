@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Task 1.4: what a caller gets when its time is up, or when it is interrupted.
-@Tag("task-1.4")
+/// What a caller gets when its time is up, or when it is interrupted.
 final class DeadlinesTest {
-
-    private static final String SECTION = "see TASKS.md, Task 1.4";
 
     private final InMemoryLog log = new InMemoryLog();
     private final HighWaterMark mark = new HighWaterMark(3);
@@ -21,7 +17,6 @@ final class DeadlinesTest {
         Deadline passed = Deadline.after(Duration.ZERO);
 
         assertThatThrownBy(() -> log.append(Batch.of(Bytes.utf8("late")), passed))
-                .as(SECTION)
                 .isInstanceOf(LogUnavailableException.class);
         assertThat(log.offsets().next()).as("records after an append that failed").isZero();
     }
@@ -33,7 +28,7 @@ final class DeadlinesTest {
                     Thread.currentThread().interrupt();
                     return log.append(Bytes.utf8("unwanted"));
                 })) {
-            assertThat(writer.failure()).as(SECTION).isInstanceOf(LogUnavailableException.class);
+            assertThat(writer.failure()).isInstanceOf(LogUnavailableException.class);
         }
         assertThat(log.offsets().next()).as("records after an append that failed").isZero();
     }
@@ -48,7 +43,6 @@ final class DeadlinesTest {
             reader.ended("awaitReadable still waits long after its deadline");
 
             assertThat(reader.failure())
-                    .as(SECTION)
                     .isInstanceOf(LogUnavailableException.class)
                     .hasMessage("offset 3 was not appended before the deadline; the next is 3");
         }
@@ -66,7 +60,7 @@ final class DeadlinesTest {
 
             mark.moveTo(4);
 
-            assertThat(reader.result()).as(SECTION).isEqualTo(4);
+            assertThat(reader.result()).isEqualTo(4);
         }
     }
 
@@ -78,7 +72,7 @@ final class DeadlinesTest {
             reader.interrupt();
 
             reader.ended("awaitReadable still waits although its thread was interrupted");
-            assertThat(reader.failure()).as(SECTION).isInstanceOf(InterruptedException.class);
+            assertThat(reader.failure()).isInstanceOf(InterruptedException.class);
         }
     }
 
@@ -88,7 +82,6 @@ final class DeadlinesTest {
         Deadline passed = Deadline.after(Duration.ZERO);
 
         assertThat(log.read(0, Consistency.LINEARIZABLE, passed).value())
-                .as(SECTION)
                 .isEqualTo(Bytes.utf8("a"));
     }
 
@@ -102,7 +95,7 @@ final class DeadlinesTest {
 
             log.append(Bytes.utf8("b"));
 
-            assertThat(reader.result()).as(SECTION).isEqualTo(Bytes.utf8("a"));
+            assertThat(reader.result()).isEqualTo(Bytes.utf8("a"));
         }
     }
 
@@ -120,7 +113,7 @@ final class DeadlinesTest {
 
             reader.interrupt();
 
-            assertThat(reader.result()).as(SECTION).isEqualTo("interrupted");
+            assertThat(reader.result()).isEqualTo("interrupted");
         }
     }
 

@@ -3,14 +3,10 @@ package proglog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Task 1.2: [InMemoryLog#follow].
-@Tag("task-1.2")
+/// [InMemoryLog#follow].
 final class FollowTest {
-
-    private static final String SECTION = "see TASKS.md, Task 1.2";
 
     private final InMemoryLog log = new InMemoryLog();
 
@@ -20,9 +16,9 @@ final class FollowTest {
         log.append(Bytes.utf8("b"));
 
         try (LogCursor cursor = log.follow(0)) {
-            assertThat(cursor.next().offset()).as(SECTION).isEqualTo(0);
-            assertThat(cursor.next().offset()).as(SECTION).isEqualTo(1);
-            assertThat(cursor.isReady()).as(SECTION).isFalse();
+            assertThat(cursor.next().offset()).isEqualTo(0);
+            assertThat(cursor.next().offset()).isEqualTo(1);
+            assertThat(cursor.isReady()).isFalse();
         }
     }
 
@@ -36,14 +32,13 @@ final class FollowTest {
 
             reader.ended(
                     "a cursor still waits for a record that is there: does store move the mark?");
-            assertThat(reader.result().value()).as(SECTION).isEqualTo(Bytes.utf8("a"));
+            assertThat(reader.result().value()).isEqualTo(Bytes.utf8("a"));
         }
     }
 
     @Test
     void refusesANegativeOffset() {
         assertThatThrownBy(() -> log.follow(-1))
-                .as(SECTION)
                 .isInstanceOf(OffsetOutOfRangeException.class)
                 .hasMessage("offset -1 is outside [0, 0)");
     }
@@ -53,7 +48,6 @@ final class FollowTest {
         log.close();
 
         assertThatThrownBy(() -> log.follow(0))
-                .as(SECTION)
                 .isInstanceOf(LogUnavailableException.class);
     }
 
@@ -62,8 +56,8 @@ final class FollowTest {
         log.append(Bytes.utf8("a"));
 
         try (LogCursor shifted = log.follow(0).map(FollowTest::moved)) {
-            assertThat(shifted.isReady()).as(SECTION).isTrue();
-            assertThat(shifted.next().offset()).as(SECTION).isEqualTo(100);
+            assertThat(shifted.isReady()).isTrue();
+            assertThat(shifted.next().offset()).isEqualTo(100);
         }
     }
 

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Task 1.3: [HighWaterMark#awaitReadable], and what wakes the threads that wait there.
-@Tag("task-1.3")
+/// [HighWaterMark#awaitReadable], and what wakes the threads that wait there.
 final class HighWaterMarkTest {
 
-    private static final String SECTION = "see TASKS.md, Task 1.3";
     private static final String NOT_WOKEN =
             "a reader still waits although the mark has moved past its offset: wake all readers";
 
@@ -21,7 +18,7 @@ final class HighWaterMarkTest {
     void doesNotWaitForAReadableOffset() throws InterruptedException {
         mark.awaitReadable(2, Deadline.after(Duration.ZERO));
 
-        assertThat(mark.next()).as(SECTION).isEqualTo(3);
+        assertThat(mark.next()).isEqualTo(3);
     }
 
     @Test
@@ -37,7 +34,7 @@ final class HighWaterMarkTest {
 
             mark.moveTo(5);
 
-            assertThat(reader.ended(NOT_WOKEN).result()).as(SECTION).isEqualTo(5);
+            assertThat(reader.ended(NOT_WOKEN).result()).isEqualTo(5);
         }
     }
 
@@ -50,8 +47,8 @@ final class HighWaterMarkTest {
 
             mark.moveTo(4);
 
-            assertThat(one.ended(NOT_WOKEN).result()).as(SECTION).isEqualTo(4);
-            assertThat(other.ended(NOT_WOKEN).result()).as(SECTION).isEqualTo(4);
+            assertThat(one.ended(NOT_WOKEN).result()).isEqualTo(4);
+            assertThat(other.ended(NOT_WOKEN).result()).isEqualTo(4);
         }
     }
 
@@ -63,7 +60,7 @@ final class HighWaterMarkTest {
             mark.close();
 
             reader.ended("a reader still waits after close: wake it, and let it look at closed");
-            assertThat(reader.failure()).as(SECTION).isInstanceOf(LogUnavailableException.class);
+            assertThat(reader.failure()).isInstanceOf(LogUnavailableException.class);
         }
     }
 
@@ -72,7 +69,6 @@ final class HighWaterMarkTest {
         mark.close();
 
         assertThatThrownBy(() -> mark.awaitReadable(0))
-                .as(SECTION)
                 .isInstanceOf(LogUnavailableException.class)
                 .hasMessage("the log is closed");
     }

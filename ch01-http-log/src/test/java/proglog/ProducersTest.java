@@ -8,14 +8,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Task 1.5: what [Producers] remembers.
-@Tag("task-1.5")
+/// What [Producers] remembers.
 final class ProducersTest {
-
-    private static final String SECTION = "see TASKS.md, Task 1.5";
 
     private final Producers producers = new Producers();
 
@@ -24,8 +20,8 @@ final class ProducersTest {
         remember(7, 1);
         remember(7, 2);
 
-        assertThat(producers.find(sequence(7, 1))).as(SECTION).contains(new OffsetRange(1, 2));
-        assertThat(producers.find(sequence(7, 2))).as(SECTION).contains(new OffsetRange(2, 3));
+        assertThat(producers.find(sequence(7, 1))).contains(new OffsetRange(1, 2));
+        assertThat(producers.find(sequence(7, 2))).contains(new OffsetRange(2, 3));
     }
 
     @Test
@@ -33,16 +29,16 @@ final class ProducersTest {
         remember(7, 1);
         remember(7, 3);
 
-        assertThat(producers.find(sequence(7, 4))).as(SECTION).isEmpty();
-        assertThat(producers.find(sequence(7, 2))).as(SECTION).isEmpty();
-        assertThat(producers.find(sequence(8, 1))).as(SECTION).isEmpty();
+        assertThat(producers.find(sequence(7, 4))).isEmpty();
+        assertThat(producers.find(sequence(7, 2))).isEmpty();
+        assertThat(producers.find(sequence(8, 1))).isEmpty();
     }
 
     @Test
     void remembersNoBatchWithoutASequence() {
         producers.remember(ProducerSequence.NONE, new OffsetRange(0, 1));
 
-        assertThat(producers.find(ProducerSequence.NONE)).as(SECTION).isEmpty();
+        assertThat(producers.find(ProducerSequence.NONE)).isEmpty();
     }
 
     @Test
@@ -51,9 +47,8 @@ final class ProducersTest {
             remember(7, sequence);
         }
 
-        assertThat(producers.find(sequence(7, 2))).as(SECTION).contains(new OffsetRange(2, 3));
+        assertThat(producers.find(sequence(7, 2))).contains(new OffsetRange(2, 3));
         assertThatThrownBy(() -> producers.find(sequence(7, 1)))
-                .as(SECTION)
                 .isInstanceOf(OutcomeUnknownException.class)
                 .hasMessage("sequence 1 of producer 7 is older than what is remembered, from 2 on");
     }
@@ -66,7 +61,6 @@ final class ProducersTest {
         remember(7, 1);
 
         assertThatThrownBy(() -> producers.find(sequence(7, 2)))
-                .as(SECTION)
                 .isInstanceOf(OutcomeUnknownException.class);
     }
 
@@ -78,9 +72,9 @@ final class ProducersTest {
         remember(1, 2); // so 2 has appended longest ago
         remember(Producers.PRODUCERS + 1, 1);
 
-        assertThat(producers.find(sequence(1, 1))).as(SECTION).isPresent();
-        assertThat(producers.find(sequence(2, 1))).as(SECTION).isEmpty();
-        assertThat(producers.find(sequence(3, 1))).as(SECTION).isPresent();
+        assertThat(producers.find(sequence(1, 1))).isPresent();
+        assertThat(producers.find(sequence(2, 1))).isEmpty();
+        assertThat(producers.find(sequence(3, 1))).isPresent();
     }
 
     @Test
@@ -108,8 +102,8 @@ final class ProducersTest {
 
         producers.forgetFrom(2);
 
-        assertThat(producers.find(sequence(7, 1))).as(SECTION).isPresent();
-        assertThat(producers.find(sequence(7, 2))).as(SECTION).isEmpty();
+        assertThat(producers.find(sequence(7, 1))).isPresent();
+        assertThat(producers.find(sequence(7, 2))).isEmpty();
     }
 
     @Test
@@ -121,9 +115,8 @@ final class ProducersTest {
         producers.forgetFrom(10);
 
         assertThatThrownBy(() -> producers.find(sequence(7, 1)))
-                .as(SECTION)
                 .isInstanceOf(OutcomeUnknownException.class);
-        assertThat(producers.find(sequence(7, 10))).as(SECTION).isEmpty();
+        assertThat(producers.find(sequence(7, 10))).isEmpty();
     }
 
     @Test
@@ -135,7 +128,7 @@ final class ProducersTest {
         producers.find(sequence(1, 1));
         remember(Producers.PRODUCERS + 1, 1);
 
-        assertThat(producers.find(sequence(1, 1))).as(SECTION).isEmpty();
+        assertThat(producers.find(sequence(1, 1))).isEmpty();
     }
 
     @Test
@@ -151,11 +144,10 @@ final class ProducersTest {
         others.remember(sequence(9, 1), new OffsetRange(0, 1));
         others.readFrom(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));
 
-        assertThat(others.find(sequence(7, 2))).as(SECTION).contains(new OffsetRange(2, 3));
-        assertThat(others.find(sequence(8, 1))).as(SECTION).contains(new OffsetRange(1, 2));
-        assertThat(others.find(sequence(9, 1))).as(SECTION).isEmpty();
+        assertThat(others.find(sequence(7, 2))).contains(new OffsetRange(2, 3));
+        assertThat(others.find(sequence(8, 1))).contains(new OffsetRange(1, 2));
+        assertThat(others.find(sequence(9, 1))).isEmpty();
         assertThatThrownBy(() -> others.find(sequence(7, 1)))
-                .as(SECTION)
                 .isInstanceOf(OutcomeUnknownException.class);
     }
 

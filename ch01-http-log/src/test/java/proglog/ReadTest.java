@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Task 1.2: [InMemoryLog#read].
-@Tag("task-1.2")
+/// [InMemoryLog#read].
 final class ReadTest {
-
-    private static final String SECTION = "see TASKS.md, Task 1.2";
 
     private final HoldingClock clock = new HoldingClock();
     private final InMemoryLog log = new InMemoryLog(clock);
@@ -20,16 +16,16 @@ final class ReadTest {
     void readsWhatWasAppended() {
         log.append(List.of(Bytes.utf8("a"), Bytes.utf8("b")));
 
-        assertThat(log.read(0).value()).as(SECTION).isEqualTo(Bytes.utf8("a"));
-        assertThat(log.read(1).value()).as(SECTION).isEqualTo(Bytes.utf8("b"));
-        assertThat(log.read(1).offset()).as(SECTION).isEqualTo(1);
+        assertThat(log.read(0).value()).isEqualTo(Bytes.utf8("a"));
+        assertThat(log.read(1).value()).isEqualTo(Bytes.utf8("b"));
+        assertThat(log.read(1).offset()).isEqualTo(1);
     }
 
     @Test
     void readsTheSameRecordEachTime() {
         log.append(Bytes.utf8("a"));
 
-        assertThat(log.read(0)).as(SECTION).isEqualTo(log.read(0));
+        assertThat(log.read(0)).isEqualTo(log.read(0));
     }
 
     @Test
@@ -43,8 +39,8 @@ final class ReadTest {
         reader.awaitBlocked();
         clock.release();
 
-        assertThat(reader.result()).as(SECTION).isEqualTo(Bytes.utf8("a"));
-        assertThat(writer.result()).as(SECTION).isEqualTo(1);
+        assertThat(reader.result()).isEqualTo(Bytes.utf8("a"));
+        assertThat(writer.result()).isEqualTo(1);
     }
 
     @Test
@@ -52,11 +48,9 @@ final class ReadTest {
         log.append(Bytes.utf8("a"));
 
         assertThatThrownBy(() -> log.read(1))
-                .as(SECTION)
                 .isInstanceOf(OffsetOutOfRangeException.class)
                 .hasMessage("offset 1 is outside [0, 1)");
         assertThatThrownBy(() -> log.read(-1))
-                .as(SECTION)
                 .hasMessage("offset -1 is outside [0, 1)");
     }
 
@@ -66,7 +60,6 @@ final class ReadTest {
         log.close();
 
         assertThatThrownBy(() -> log.read(0))
-                .as(SECTION)
                 .isInstanceOf(LogUnavailableException.class);
     }
 }

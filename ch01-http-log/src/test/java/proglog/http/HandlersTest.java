@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,11 +13,8 @@ import proglog.InMemoryLog;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 
-/// Task 1.6: [AppendHandler#handle] and [ReadHandler#handle].
-@Tag("task-1.6")
+/// [AppendHandler#handle] and [ReadHandler#handle].
 final class HandlersTest {
-
-    private static final String SECTION = "see TASKS.md, Task 1.6";
 
     private final InMemoryLog log = new InMemoryLog();
     private final Handler append = new AppendHandler(log);
@@ -29,11 +25,11 @@ final class HandlersTest {
         Response first = append.handle(post("{\"record\":{\"value\":\"aGVsbG8=\"}}"));
         Response second = append.handle(post("{\"record\":{\"value\":\"\",\"offset\":7}}"));
 
-        assertThat(first.status()).as(SECTION).isEqualTo(200);
-        assertThat(first.body().toUtf8()).as(SECTION).isEqualTo("{\"offset\":0}");
-        assertThat(second.body().toUtf8()).as(SECTION).isEqualTo("{\"offset\":1}");
-        assertThat(log.read(0).value()).as(SECTION).isEqualTo(Bytes.utf8("hello"));
-        assertThat(log.read(1).value()).as(SECTION).isEqualTo(Bytes.EMPTY);
+        assertThat(first.status()).isEqualTo(200);
+        assertThat(first.body().toUtf8()).isEqualTo("{\"offset\":0}");
+        assertThat(second.body().toUtf8()).isEqualTo("{\"offset\":1}");
+        assertThat(log.read(0).value()).isEqualTo(Bytes.utf8("hello"));
+        assertThat(log.read(1).value()).isEqualTo(Bytes.EMPTY);
     }
 
     @Test
@@ -44,15 +40,14 @@ final class HandlersTest {
         for (Request request : List.of(get("{\"offset\":0}"), query("0"), path("0"), path("000"))) {
             Response answer = read.handle(request);
 
-            assertThat(answer.status()).as(SECTION).isEqualTo(200);
-            assertThat(answer.body().toUtf8()).as(SECTION).isEqualTo(expected);
+            assertThat(answer.status()).isEqualTo(200);
+            assertThat(answer.body().toUtf8()).isEqualTo(expected);
         }
     }
 
     @Test
     void leaveTheFailuresOfTheLogToTheRoutes() {
         assertThatThrownBy(() -> read.handle(path("0")))
-                .as(SECTION)
                 .isInstanceOf(OffsetOutOfRangeException.class)
                 .hasMessage("offset 0 is outside [0, 0)");
     }
@@ -74,14 +69,13 @@ final class HandlersTest {
     void refuseAnOffsetThatIsNone(String text) {
         String message = "offset is not a whole number from 0 to 9223372036854775807";
 
-        assertThatThrownBy(() -> read.handle(path(text))).as(SECTION).hasMessage(message);
-        assertThatThrownBy(() -> read.handle(query(text))).as(SECTION).hasMessage(message);
+        assertThatThrownBy(() -> read.handle(path(text))).hasMessage(message);
+        assertThatThrownBy(() -> read.handle(query(text))).hasMessage(message);
     }
 
     @Test
     void refuseANegativeOffsetInABody() {
         assertThatThrownBy(() -> read.handle(get("{\"offset\":-1}")))
-                .as(SECTION)
                 .hasMessage("offset is not a whole number from 0 to 9223372036854775807");
     }
 
@@ -92,19 +86,16 @@ final class HandlersTest {
         Bytes body = Bytes.utf8("{\"offset\":0}");
 
         assertThatThrownBy(() -> read.handle(new Request("GET", "/", twice, Bytes.EMPTY)))
-                .as(SECTION)
                 .hasMessage("offset is given more than once");
         assertThatThrownBy(() -> read.handle(new Request("GET", "/", once, body)))
-                .as(SECTION)
                 .hasMessage("offset is given more than once");
     }
 
     @Test
     void appendNothingWhenTheBodyIsWrong() {
         assertThatThrownBy(() -> append.handle(post("{}")))
-                .as(SECTION)
                 .hasMessage("record is missing or not of the expected type");
-        assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(0, 0));
+        assertThat(log.offsets()).isEqualTo(new OffsetRange(0, 0));
     }
 
     private static Request post(String body) {

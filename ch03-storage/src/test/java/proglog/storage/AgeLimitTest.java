@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -15,7 +14,6 @@ import proglog.OffsetRange;
 import proglog.SettableClock;
 
 /// Records go when they are too old, also when nothing follows them.
-@Tag("contract")
 final class AgeLimitTest {
 
     private static final Duration AGE = Duration.ofHours(1);

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Task 3.1: [Checksum#of].
-@Tag("task-3.1")
+/// [Checksum#of].
 final class ChecksumTest {
 
-    private static final String SECTION = "see TASKS.md, Task 3.1";
     private static final long LOG_ID = 0x0123456789ABCDEFL;
 
     private final byte[] frame = RawFrame.of(LOG_ID, 7, "hello").encode();
@@ -25,7 +22,7 @@ final class ChecksumTest {
         crc.update(frame, 0, 4);
         crc.update(frame, 8, frame.length - 8);
 
-        assertThat(checksum.of(frame, 0)).as(SECTION).isEqualTo((int) crc.getValue());
+        assertThat(checksum.of(frame, 0)).isEqualTo((int) crc.getValue());
     }
 
     @Test
@@ -34,7 +31,7 @@ final class ChecksumTest {
 
         checksum.of(RawFrame.of(LOG_ID, 8, "another").encode(), 0);
 
-        assertThat(checksum.of(frame, 0)).as(SECTION).isEqualTo(first);
+        assertThat(checksum.of(frame, 0)).isEqualTo(first);
     }
 
     @Test
@@ -43,7 +40,7 @@ final class ChecksumTest {
         Arrays.fill(surrounded, (byte) 0x55);
         System.arraycopy(frame, 0, surrounded, 13, frame.length);
 
-        assertThat(checksum.of(surrounded, 13)).as(SECTION).isEqualTo(checksum.of(frame, 0));
+        assertThat(checksum.of(surrounded, 13)).isEqualTo(checksum.of(frame, 0));
     }
 
     @Test
@@ -51,7 +48,7 @@ final class ChecksumTest {
         byte[] other = frame.clone();
         other[4] = (byte) ~other[4];
 
-        assertThat(checksum.of(other, 0)).as(SECTION).isEqualTo(checksum.of(frame, 0));
+        assertThat(checksum.of(other, 0)).isEqualTo(checksum.of(frame, 0));
     }
 
     @Test
@@ -61,7 +58,7 @@ final class ChecksumTest {
             byte[] flipped = frame.clone();
             flipped[bit / 8] ^= (byte) (1 << (bit % 8));
 
-            assertThat(checksum.of(flipped, 0)).as("bit %s, %s", bit, SECTION).isNotEqualTo(intact);
+            assertThat(checksum.of(flipped, 0)).as("bit %s", bit).isNotEqualTo(intact);
         }
     }
 
@@ -70,18 +67,17 @@ final class ChecksumTest {
         byte[] shorter = frame.clone();
         Frame.INT.set(shorter, 0, Frame.length(shorter, 0) - 1);
 
-        assertThat(checksum.of(shorter, 0)).as(SECTION).isNotEqualTo(checksum.of(frame, 0));
+        assertThat(checksum.of(shorter, 0)).isNotEqualTo(checksum.of(frame, 0));
     }
 
     @Test
     void isAnotherOneForAnotherLog() {
         assertThat(new Checksum(LOG_ID + 1).of(frame, 0))
-                .as(SECTION)
                 .isNotEqualTo(checksum.of(frame, 0));
     }
 
     @Test
     void isNotZeroForZeros() {
-        assertThat(checksum.of(new byte[Frame.OVERHEAD_BYTES], 0)).as(SECTION).isNotZero();
+        assertThat(checksum.of(new byte[Frame.OVERHEAD_BYTES], 0)).isNotZero();
     }
 }

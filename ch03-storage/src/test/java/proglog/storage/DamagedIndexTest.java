@@ -10,15 +10,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Task 3.5: whatever happens to an index, the log has the same content.
-@Tag("task-3.5")
+/// Whatever happens to an index, the log has the same content.
 final class DamagedIndexTest {
 
-    private static final String SECTION = "see TASKS.md, Task 3.5";
     private static final long[] BASES = {0, 3, 6}; // the last one is active
     private static final SegmentedLogConfig CONFIG =
             SegmentedLogConfig.defaults().withSegments(100_000, 3 * Index.ENTRY_BYTES);
@@ -138,13 +135,13 @@ final class DamagedIndexTest {
             Files.delete(LogFixture.index(copy, base));
             isTheSame("deleted " + base);
 
-            assertThat(Files.readAllBytes(LogFixture.index(copy, base))).as(SECTION).isEqualTo(was);
+            assertThat(Files.readAllBytes(LogFixture.index(copy, base))).isEqualTo(was);
         }
     }
 
     private void isTheSame(String what) {
         try (SegmentedLog log = open(copy)) {
-            assertThat(LogFixture.contents(log)).as("%s, %s", what, SECTION).isEqualTo(CONTENTS);
+            assertThat(LogFixture.contents(log)).as(what).isEqualTo(CONTENTS);
         }
     }
 

@@ -11,7 +11,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +19,6 @@ import proglog.CommitLogException;
 import proglog.CorruptLogException;
 
 /// A log does not open when stores are missing, swapped or of another log.
-@Tag("contract")
 final class DamagedSegmentsTest {
 
     private static final SegmentedLogConfig CONFIG =

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Batch;
@@ -17,7 +16,6 @@ import proglog.ProducerSequence;
 import proglog.Unzipped;
 
 /// Opens logs that earlier versions wrote.
-@Tag("contract")
 final class EarlierVersionsTest {
 
     private static final SegmentedLogConfig CONFIG =

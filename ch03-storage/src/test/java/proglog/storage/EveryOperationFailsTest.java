@@ -9,13 +9,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs a [Scenario] many times, and lets another disk operation fail each time. When the disk
 /// works again, the log must have every acknowledged record and no refused one.
-@Tag("contract")
 final class EveryOperationFailsTest {
 
     private final Path directory;

@@ -21,7 +21,6 @@ import proglog.CommitLogException;
 
 /// After a failed sync, the page cache has data that the disk lacks. A log that is opened again
 /// must not rely on it.
-@Tag("contract")
 class FailedSyncTest {
 
     private static final int MIB = 1024 * 1024;

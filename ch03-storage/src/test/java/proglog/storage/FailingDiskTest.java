@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -23,12 +22,10 @@ import proglog.ProducerSequence;
 import proglog.storage.FaultyDisk.Operation;
 
 /// Appends on a disk that fails.
-@Tag("contract")
 final class FailingDiskTest {
 
     private static final String AFTER_A_FAILED_SYNC =
-            "after a failed sync the log refuses writes, if it syncs with state.sync; see TASKS.md,"
-                    + " Task 3.6";
+            "after a failed sync the log refuses writes, if it syncs with state.sync";
 
     private final FaultyDisk disk = new FaultyDisk();
     private final Path directory;
@@ -40,7 +37,6 @@ final class FailingDiskTest {
     }
 
     @Test
-    @Tag("task-3.6")
     void refusesWritesAfterAFailedSync() {
         AtomicInteger asked = new AtomicInteger();
         try (SegmentedLog log = open()) {
@@ -79,7 +75,6 @@ final class FailingDiskTest {
     }
 
     @Test
-    @Tag("task-3.6")
     void failsTheWholeGroupWhenItsSyncFails() throws Exception {
         try (SegmentedLog log = open()) {
             HeldSync sync = HeldSync.on(disk);
@@ -122,7 +117,6 @@ final class FailingDiskTest {
     }
 
     @Test
-    @Tag("task-3.4")
     void rollsAgainWhenTheDiskWasFull() {
         SegmentedLogConfig config = SegmentedLogConfig.defaults().withSegments(1, 120);
         try (SegmentedLog log = open(config)) {
@@ -142,7 +136,6 @@ final class FailingDiskTest {
     }
 
     @Test
-    @Tag("task-3.4")
     void appendsToTheOldSegmentAfterAFailedRoll() throws IOException {
         SegmentedLogConfig config = SegmentedLogConfig.defaults().withSegments(100_000, 36);
         Batch large = Batch.of(Bytes.wrap(new byte[5000])); // needs up to three frames
@@ -163,8 +156,7 @@ final class FailingDiskTest {
 
             assertThat(next)
                     .as(
-                            "the file of a failed roll is deleted: set `unfinished`; see TASKS.md,"
-                                    + " Task 3.4")
+                            "the file of a failed roll is deleted: set `unfinished`")
                     .doesNotExist();
             LogFixture.append(log, "b");
 

@@ -8,17 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.CorruptLogException;
 import proglog.LogCursor;
 
-/// Task 3.5: the log finds a flipped bit in synced data.
-@Tag("task-3.5")
+/// The log finds a flipped bit in synced data.
 final class FlippedBitTest {
 
-    private static final String SECTION = "see TASKS.md, Task 3.5";
     private static final SegmentedLogConfig CONFIG = SegmentedLogConfig.defaults();
 
     private final Path directory;
@@ -80,7 +77,7 @@ final class FlippedBitTest {
                 LogFixture.flip(store, position);
                 try (SegmentedLog reopened = open(copy)) {
                     assertThat(LogFixture.contents(reopened))
-                            .as("byte %s, %s", position, SECTION)
+                            .as("byte %s", position)
                             .containsExactly("first");
                 }
             }
@@ -140,7 +137,7 @@ final class FlippedBitTest {
                 assertThat(log.read(0).value().toUtf8()).isEqualTo("first");
                 assertThat(log.read(2).value().toUtf8()).isEqualTo("third");
                 assertThatThrownBy(() -> log.read(1))
-                        .as("byte %s, %s", position, SECTION)
+                        .as("byte %s", position)
                         .isInstanceOf(CorruptLogException.class)
                         .hasMessageStartingWith(
                                 LogFixture.store(copy, 1) + ", position 32: expected ");
@@ -150,7 +147,7 @@ final class FlippedBitTest {
 
     private void refuses(int flipped, int frame) {
         assertThatThrownBy(() -> open(copy))
-                .as("byte %s, %s", flipped, SECTION)
+                .as("byte %s", flipped)
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageStartingWith(store + ", position " + frame + ": expected ")
                 .hasMessageContaining(", found ")

@@ -7,17 +7,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Batch;
 import proglog.Bytes;
 import proglog.ProducerSequence;
 
-/// Task 3.2: [FrameEncoder#add]. Sharing a frame only saves room, so the task does not ask for it.
+/// [FrameEncoder#add].
 final class FrameEncoderTest {
 
-    private static final String SECTION = "see TASKS.md, Task 3.2";
     private static final long LOG_ID = 77;
     private static final int INDEX_BYTES = 120_000;
 
@@ -28,7 +26,6 @@ final class FrameEncoderTest {
     }
 
     @Test
-    @Tag("task-3.2")
     void writesTheDocumentedFormat() throws IOException {
         try (Segment segment = create()) {
             encode(segment, 1234, LogFixture.batch("hello", "", "you"));
@@ -37,7 +34,6 @@ final class FrameEncoderTest {
 
             RawFrame expected = RawFrame.of(LOG_ID, 16, "hello", "", "you");
             assertThat(written)
-                    .as(SECTION)
                     .isEqualTo(
                             new RawFrame(
                                             LOG_ID,
@@ -52,7 +48,6 @@ final class FrameEncoderTest {
     }
 
     @Test
-    @Tag("task-3.2")
     void storesUpToWhereTheFileIsSynced() throws Exception {
         try (Segment segment = create()) {
             encode(segment, 0, LogFixture.batch("a"));
@@ -64,10 +59,10 @@ final class FrameEncoderTest {
 
             List<Frame> frames = frames(segment);
 
-            assertThat(frames.get(0).synced()).as(SECTION).isEqualTo(32);
+            assertThat(frames.get(0).synced()).isEqualTo(32);
             assertThat(frames.get(1).position()).isEqualTo(unsynced);
-            assertThat(frames.get(1).synced()).as(SECTION).isEqualTo(32);
-            assertThat(frames.get(2).synced()).as(SECTION).isEqualTo(synced);
+            assertThat(frames.get(1).synced()).isEqualTo(32);
+            assertThat(frames.get(2).synced()).isEqualTo(synced);
         }
     }
 
@@ -83,7 +78,6 @@ final class FrameEncoderTest {
     }
 
     @Test
-    @Tag("task-3.2")
     void givesABatchWithASequenceAFrameOfItsOwn() throws Exception {
         ProducerSequence sequence = new ProducerSequence(5, 6);
         Batch named = new Batch(LogFixture.values(List.of("b")), sequence);
@@ -91,14 +85,12 @@ final class FrameEncoderTest {
             encode(segment, 0, LogFixture.batch("a"), named, LogFixture.batch("c", "d"));
 
             assertThat(frames(segment).stream().map(Frame::sequence))
-                    .as(SECTION)
                     .containsExactly(ProducerSequence.NONE, sequence, ProducerSequence.NONE);
             assertThat(frames(segment).stream().map(Frame::count)).containsExactly(1, 1, 2);
         }
     }
 
     @Test
-    @Tag("task-3.2")
     void spreadsALargeBatchOverFrames() throws Exception {
         List<Bytes> values = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
@@ -108,9 +100,9 @@ final class FrameEncoderTest {
             encode(segment, 0, Batch.of(values));
 
             List<Frame> frames = frames(segment);
-            assertThat(frames).as(SECTION).hasSizeBetween(20, 40);
+            assertThat(frames).hasSizeBetween(20, 40);
             for (Frame frame : frames) {
-                assertThat(frame.hasMore()).as(SECTION).isEqualTo(frame.nextOffset() < 116);
+                assertThat(frame.hasMore()).isEqualTo(frame.nextOffset() < 116);
                 assertThat(frame.end() - frame.position()).isLessThan(4096 + 1004);
             }
             assertThat(segment.index().size()).isEqualTo(frames.size());
@@ -118,20 +110,17 @@ final class FrameEncoderTest {
     }
 
     @Test
-    @Tag("task-3.2")
     void givesALargeValueAFrameOfItsOwn() throws Exception {
         Batch large = Batch.of(Bytes.wrap(new byte[5000]));
         try (Segment segment = create()) {
             encode(segment, 0, LogFixture.batch("a"), large, LogFixture.batch("b"));
 
             assertThat(frames(segment).stream().map(Frame::count))
-                    .as(SECTION)
                     .containsExactly(1, 1, 1);
         }
     }
 
     @Test
-    @Tag("task-3.2")
     void writesValuesLargerThanItsBuffer() throws Exception {
         byte[] megabyte = new byte[1024 * 1024];
         new Random(1).nextBytes(megabyte);
@@ -151,14 +140,13 @@ final class FrameEncoderTest {
             }
             assertThat(found.equals(values))
                     .withFailMessage(
-                            "the frames do not have the values that were added; " + SECTION)
+                            "the frames do not have the values that were added")
                     .isTrue();
             assertThat(segment.read(16 + 602).value().length()).isEqualTo(300_000);
         }
     }
 
     @Test
-    @Tag("task-3.2")
     void writesASyncMarkerWithoutRecords() throws Exception {
         try (Segment segment = create()) {
             encode(segment, 0, LogFixture.batch("a"));
@@ -174,7 +162,6 @@ final class FrameEncoderTest {
     }
 
     @Test
-    @Tag("task-3.2")
     void neverNeedsMoreFramesThanPredicted() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);

@@ -8,15 +8,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Task 3.1: [FrameReader#next].
-@Tag("task-3.1")
+/// [FrameReader#next].
 final class FrameReaderTest {
 
-    private static final String SECTION = "see TASKS.md, Task 3.1";
     private static final long LOG_ID = 99;
 
     private final Store store;
@@ -38,13 +35,13 @@ final class FrameReaderTest {
         FrameReader reader = new FrameReader(store, 32);
 
         Frame first = reader.next(store.size(), 0);
-        assertThat(first.position()).as(SECTION).isEqualTo(32);
-        assertThat(reader.position()).as(SECTION).isEqualTo(first.end());
+        assertThat(first.position()).isEqualTo(32);
+        assertThat(reader.position()).isEqualTo(first.end());
         Frame second = reader.next(store.size(), 2);
 
-        assertThat(first.record(first.find(1), 1).value().toUtf8()).as(SECTION).isEqualTo("b");
-        assertThat(second.record(second.find(2), 2).value().toUtf8()).as(SECTION).isEqualTo("c");
-        assertThat(reader.position()).as(SECTION).isEqualTo(store.size());
+        assertThat(first.record(first.find(1), 1).value().toUtf8()).isEqualTo("b");
+        assertThat(second.record(second.find(2), 2).value().toUtf8()).isEqualTo("c");
+        assertThat(reader.position()).isEqualTo(store.size());
     }
 
     @Test
@@ -58,7 +55,6 @@ final class FrameReaderTest {
         for (int i = 0; i < sizes.length; i++) {
             Frame frame = reader.next(store.size(), i);
             assertThat(frame.record(frame.find(i), i).value().length())
-                    .as(SECTION)
                     .isEqualTo(sizes[i]);
         }
     }
@@ -76,7 +72,6 @@ final class FrameReaderTest {
         }
 
         assertThat(first.record(first.find(0), 0).value().toUtf8())
-                .as(SECTION)
                 .isEqualTo("0".repeat(3000));
     }
 
@@ -88,7 +83,7 @@ final class FrameReaderTest {
 
         append(RawFrame.of(LOG_ID, 1, "b"));
 
-        assertThat(reader.next(store.size(), 1).count()).as(SECTION).isEqualTo(1);
+        assertThat(reader.next(store.size(), 1).count()).isEqualTo(1);
     }
 
     @Test
@@ -101,7 +96,7 @@ final class FrameReaderTest {
             store.append(ByteBuffer.wrap(damaged));
 
             assertThatThrownBy(() -> new FrameReader(store, 32).next(store.size(), 0))
-                    .as("byte %s, %s", i, SECTION)
+                    .as("byte %s", i)
                     .isInstanceOf(DamagedFrameException.class)
                     .hasMessageStartingWith("position 32: expected ");
         }
@@ -115,7 +110,6 @@ final class FrameReaderTest {
         String computed = String.format(Locale.ROOT, "0x%08x", new Checksum(LOG_ID).of(damaged, 0));
 
         assertThatThrownBy(() -> new FrameReader(store, 32).next(store.size(), 0))
-                .as(SECTION)
                 .hasMessageStartingWith("position 32: expected checksum 0x")
                 .hasMessageContainingAll(computed, "0x0badbeef");
     }
@@ -125,7 +119,6 @@ final class FrameReaderTest {
         append(RawFrame.of(LOG_ID, 7, "hello"));
 
         assertThatThrownBy(() -> new FrameReader(store, 32).next(store.size(), 6))
-                .as(SECTION)
                 .hasMessage("position 32: expected offset 6, found offset 7");
     }
 
@@ -134,7 +127,6 @@ final class FrameReaderTest {
         append(RawFrame.of(LOG_ID + 1, 0, "hello"));
 
         assertThatThrownBy(() -> new FrameReader(store, 32).next(store.size(), 0))
-                .as(SECTION)
                 .isInstanceOf(DamagedFrameException.class)
                 .hasMessageContaining("checksum");
     }
@@ -145,7 +137,7 @@ final class FrameReaderTest {
         for (long limit = 32; limit < store.size(); limit++) {
             long end = limit;
             assertThatThrownBy(() -> new FrameReader(store, 32).next(end, 0))
-                    .as("limit %s, %s", limit, SECTION)
+                    .as("limit %s", limit)
                     .isInstanceOf(DamagedFrameException.class);
         }
     }
@@ -161,7 +153,7 @@ final class FrameReaderTest {
                                 store.append(ByteBuffer.wrap(wrong));
                                 new FrameReader(store, 32).next(store.size(), 0);
                             })
-                    .as("length %s, %s", length, SECTION)
+                    .as("length %s", length)
                     .isInstanceOf(DamagedFrameException.class)
                     .hasMessage("position 32: expected a length from 48 to 57, found " + length);
         }
@@ -172,7 +164,6 @@ final class FrameReaderTest {
         store.append(ByteBuffer.wrap(new byte[4096]));
 
         assertThatThrownBy(() -> new FrameReader(store, 32).next(store.size(), 0))
-                .as(SECTION)
                 .isInstanceOf(DamagedFrameException.class)
                 .hasMessageEndingWith("found 0");
     }
@@ -189,7 +180,7 @@ final class FrameReaderTest {
                 .isInstanceOfSatisfying(
                         DamagedFrameException.class,
                         damage -> assertThat(damage.position()).isEqualTo(second));
-        assertThat(reader.position()).as(SECTION).isEqualTo(second);
+        assertThat(reader.position()).isEqualTo(second);
     }
 
     private void append(RawFrame frame) throws IOException {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Batch;
@@ -17,11 +16,8 @@ import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 
-/// Task 3.6: [GroupCommit#append].
-@Tag("task-3.6")
+/// [GroupCommit#append].
 final class GroupCommitTest {
-
-    private static final String SECTION = "see TASKS.md, Task 3.6";
 
     private final SlowWriter writer = new SlowWriter();
     private final GroupCommit commits = new GroupCommit(writer);
@@ -30,9 +26,9 @@ final class GroupCommitTest {
     void writesASingleBatchAtOnce() {
         writer.allow(2);
 
-        assertThat(append("a")).as(SECTION).isEqualTo(new OffsetRange(0, 1));
-        assertThat(append("b")).as(SECTION).isEqualTo(new OffsetRange(1, 2));
-        assertThat(writer.groups()).as(SECTION).containsExactly(1, 1);
+        assertThat(append("a")).isEqualTo(new OffsetRange(0, 1));
+        assertThat(append("b")).isEqualTo(new OffsetRange(1, 2));
+        assertThat(writer.groups()).containsExactly(1, 1);
     }
 
     @Test
@@ -46,9 +42,9 @@ final class GroupCommitTest {
         writer.allow(2);
 
         for (int i = 0; i < 5; i++) {
-            assertThat(callers.get(i).result()).as(SECTION).isEqualTo(new OffsetRange(i, i + 1));
+            assertThat(callers.get(i).result()).isEqualTo(new OffsetRange(i, i + 1));
         }
-        assertThat(writer.groups()).as(SECTION).containsExactly(1, 4);
+        assertThat(writer.groups()).containsExactly(1, 4);
         assertThat(writer.mostAtOnce()).as("one write at a time").isEqualTo(1);
     }
 
@@ -58,7 +54,6 @@ final class GroupCommitTest {
         first.awaitBlocked();
 
         assertThatThrownBy(() -> append("late", Deadline.after(Duration.ofMillis(20))))
-                .as(SECTION)
                 .isInstanceOf(LogUnavailableException.class)
                 .hasMessage("the deadline passed before the append began");
 
@@ -77,7 +72,6 @@ final class GroupCommitTest {
         second.interrupt();
 
         assertThat(second.failure())
-                .as(SECTION)
                 .isInstanceOf(LogUnavailableException.class)
                 .hasMessage("interrupted before the append began");
         writer.allow(2);
@@ -106,8 +100,8 @@ final class GroupCommitTest {
         second.interrupt();
         writer.allow(1);
 
-        assertThat(second.result()).as(SECTION).isEqualTo(new OffsetRange(1, 2));
-        assertThat(third.result()).as(SECTION).isEqualTo(new OffsetRange(2, 3));
+        assertThat(second.result()).isEqualTo(new OffsetRange(1, 2));
+        assertThat(third.result()).isEqualTo(new OffsetRange(2, 3));
         assertThat(first.result()).isEqualTo(new OffsetRange(0, 1));
     }
 
@@ -126,7 +120,7 @@ final class GroupCommitTest {
 
         writer.allow(1);
 
-        assertThat(third.result()).as(SECTION).isEqualTo(new OffsetRange(2, 3));
+        assertThat(third.result()).isEqualTo(new OffsetRange(2, 3));
         second.result();
     }
 
@@ -141,10 +135,10 @@ final class GroupCommitTest {
         writer.failNext();
         writer.allow(2);
 
-        assertThat(first.failure()).as(SECTION).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(first.failure()).isInstanceOf(OutcomeUnknownException.class);
         assertThat(first.failure()).hasRootCauseMessage("broken");
-        assertThat(second.result()).as(SECTION).isEqualTo(new OffsetRange(0, 1));
-        assertThat(third.result()).as(SECTION).isEqualTo(new OffsetRange(1, 2));
+        assertThat(second.result()).isEqualTo(new OffsetRange(0, 1));
+        assertThat(third.result()).isEqualTo(new OffsetRange(1, 2));
     }
 
     @Test
@@ -160,7 +154,7 @@ final class GroupCommitTest {
             Background.until(() -> writer.groups().size() == begun);
         }
 
-        assertThat(first.result()).as(SECTION).isEqualTo(new OffsetRange(0, 1));
+        assertThat(first.result()).isEqualTo(new OffsetRange(0, 1));
 
         writer.allow(1);
         for (Background<OffsetRange> other : others) {
@@ -181,8 +175,8 @@ final class GroupCommitTest {
         writer.failNext();
         writer.allow(1);
 
-        assertThat(second.failure()).as(SECTION).isInstanceOf(OutcomeUnknownException.class);
-        assertThat(third.failure()).as(SECTION).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(second.failure()).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(third.failure()).isInstanceOf(OutcomeUnknownException.class);
         writer.allow(1);
         assertThat(append("d")).isEqualTo(new OffsetRange(1, 2));
     }
@@ -227,7 +221,6 @@ final class GroupCommitTest {
         }
 
         assertThat(offsets.stream().sorted().toList())
-                .as(SECTION)
                 .isEqualTo(LongStream.range(0, offsets.size()).boxed().toList());
         assertThat(offsets).hasSizeGreaterThanOrEqualTo(threads * each * 3 / 4);
     }

@@ -54,8 +54,7 @@ final class HeldSync {
             succeed(); // closing the log syncs, too
             caller.result(); // its exception says more
             throw new AssertionError(
-                    "the append returned without a sync, so a power cut would lose it; see"
-                            + " TASKS.md, Task 3.6");
+                    "the append returned without a sync, so a power cut would lose it");
         }
         return caller;
     }

@@ -8,15 +8,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Task 3.3: [Index#append] and [Index#floor].
-@Tag("task-3.3")
+/// [Index#append] and [Index#floor].
 final class IndexTest {
 
-    private static final String SECTION = "see TASKS.md, Task 3.3";
     private static final int MAX_BYTES = 10 * Index.ENTRY_BYTES + 5; // the rest is not an entry
 
     private final Disk disk = new LocalDisk();
@@ -29,9 +26,9 @@ final class IndexTest {
     @Test
     void isEmptyAtFirst() throws IOException {
         try (Index index = create()) {
-            assertThat(index.last()).as(SECTION).isEmpty();
-            assertThat(index.size()).as(SECTION).isZero();
-            assertThat(index.floor(Long.MAX_VALUE)).as(SECTION).isEqualTo(-1);
+            assertThat(index.last()).isEmpty();
+            assertThat(index.size()).isZero();
+            assertThat(index.floor(Long.MAX_VALUE)).isEqualTo(-1);
         }
     }
 
@@ -43,7 +40,6 @@ final class IndexTest {
         }
 
         assertThat(Files.readAllBytes(path))
-                .as(SECTION)
                 .containsExactly(
                         0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 32, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
     }
@@ -54,9 +50,9 @@ final class IndexTest {
             add(index, 0, 32);
             add(index, 3, 1L << 40);
 
-            assertThat(index.entry(0)).as(SECTION).isEqualTo(new Index.Entry(0, 32));
-            assertThat(index.entry(1)).as(SECTION).isEqualTo(new Index.Entry(3, 1L << 40));
-            assertThat(index.last()).as(SECTION).contains(new Index.Entry(3, 1L << 40));
+            assertThat(index.entry(0)).isEqualTo(new Index.Entry(0, 32));
+            assertThat(index.entry(1)).isEqualTo(new Index.Entry(3, 1L << 40));
+            assertThat(index.last()).contains(new Index.Entry(3, 1L << 40));
         }
     }
 
@@ -76,13 +72,12 @@ final class IndexTest {
     void refusesAnEntryWhenItIsFull() throws IOException {
         try (Index index = create()) {
             for (int i = 0; i < 10; i++) {
-                assertThat(index.room()).as(SECTION).isEqualTo(10 - i);
+                assertThat(index.room()).isEqualTo(10 - i);
                 add(index, i, i);
             }
 
-            assertThat(index.room()).as(SECTION).isZero();
+            assertThat(index.room()).isZero();
             assertThatThrownBy(() -> index.append(10, 10))
-                    .as(SECTION)
                     .isInstanceOf(IndexFullException.class)
                     .hasMessage("the index is full with 10 entries");
             assertThat(index.size()).isEqualTo(10);
@@ -115,9 +110,9 @@ final class IndexTest {
             index.append(0, 32);
             index.flush();
 
-            assertThat(index.size()).as(SECTION).isZero();
+            assertThat(index.size()).isZero();
             index.publish();
-            assertThat(index.size()).as(SECTION).isEqualTo(1);
+            assertThat(index.size()).isEqualTo(1);
         }
     }
 
@@ -149,7 +144,7 @@ final class IndexTest {
             index.publish();
 
             for (int i = 0; i < count; i++) {
-                assertThat(index.entry(i)).as(SECTION).isEqualTo(new Index.Entry(2 * i, 100L * i));
+                assertThat(index.entry(i)).isEqualTo(new Index.Entry(2 * i, 100L * i));
             }
         }
     }
@@ -164,10 +159,10 @@ final class IndexTest {
             int[] expected = {0, 0, 0, 1, 2, 2, 2, 2, 2, 3, 3, 3};
 
             for (int offset = 0; offset < expected.length; offset++) {
-                assertThat(index.floor(offset)).as(SECTION).isEqualTo(expected[offset]);
+                assertThat(index.floor(offset)).isEqualTo(expected[offset]);
             }
-            assertThat(index.floor(-1)).as(SECTION).isEqualTo(-1);
-            assertThat(index.floor(Long.MAX_VALUE)).as(SECTION).isEqualTo(3);
+            assertThat(index.floor(-1)).isEqualTo(-1);
+            assertThat(index.floor(Long.MAX_VALUE)).isEqualTo(3);
         }
     }
 
@@ -181,8 +176,8 @@ final class IndexTest {
         assertThat(Files.size(path)).isEqualTo(2 * Index.ENTRY_BYTES + IndexFooter.BYTES);
 
         try (Index index = Index.openSealed(disk, path, 2)) {
-            assertThat(index.last()).as(SECTION).contains(new Index.Entry(5, 64));
-            assertThat(index.floor(4)).as(SECTION).isZero();
+            assertThat(index.last()).contains(new Index.Entry(5, 64));
+            assertThat(index.floor(4)).isZero();
             assertThat(index.room()).isZero();
         }
         assertThat(Files.size(path)).isEqualTo(2 * Index.ENTRY_BYTES + IndexFooter.BYTES);

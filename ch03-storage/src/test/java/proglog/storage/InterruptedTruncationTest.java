@@ -10,16 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Task 3.4: after a crash at any step of a truncation, the log can be opened. Some of the records
+/// After a crash at any step of a truncation, the log can be opened. Some of the records
 /// to delete may still be there, but there is no gap, and no other record is missing.
 ///
 /// The test copies the files before each disk operation: a process that is killed there leaves
 /// these files.
-@Tag("task-3.4")
 final class InterruptedTruncationTest {
 
     private static final SegmentedLogConfig CONFIG =

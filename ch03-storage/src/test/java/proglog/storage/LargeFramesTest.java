@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
@@ -14,7 +13,6 @@ import proglog.storage.FaultyDisk.Operation;
 
 /// A frame that is larger than a chunk is read once, without first reading a part of it for its
 /// length.
-@Tag("contract")
 final class LargeFramesTest {
 
     private static final int FRAMES = 20;

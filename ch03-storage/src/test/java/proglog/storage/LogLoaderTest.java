@@ -11,7 +11,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
@@ -20,7 +19,6 @@ import proglog.OffsetRange;
 import proglog.storage.FaultyDisk.Operation;
 
 /// Opening a log.
-@Tag("contract")
 final class LogLoaderTest {
 
     private static final SegmentedLogConfig CONFIG =

@@ -8,14 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.CorruptLogException;
 import proglog.OffsetRange;
 
 /// The file of the active segment ends with zeros, which later appends replace.
-@Tag("contract")
 final class ReserveTest {
 
     private static final String VALUE = "x".repeat(1000);

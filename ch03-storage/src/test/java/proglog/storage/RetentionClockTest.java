@@ -8,14 +8,12 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.OffsetRange;
 import proglog.SettableClock;
 
 /// A clock that jumps does not delete records.
-@Tag("contract")
 final class RetentionClockTest {
 
     private static final Duration YEARS = Duration.ofDays(3650);

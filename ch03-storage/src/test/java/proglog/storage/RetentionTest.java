@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,11 +18,8 @@ import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.SettableClock;
 
-/// Task 3.4: [Roller#roll] also deletes old segments.
-@Tag("task-3.4")
+/// [Roller#roll] also deletes old segments.
 final class RetentionTest {
-
-    private static final String SECTION = "see TASKS.md, Task 3.4";
 
     /// One record of 100 bytes per segment. Each store has 192 bytes.
     private static final SegmentedLogConfig CONFIG =
@@ -50,7 +46,7 @@ final class RetentionTest {
             clock.advance(Duration.ofDays(10_000));
             append(log, 1);
 
-            assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(0, 11));
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(0, 11));
         }
     }
 
@@ -60,7 +56,7 @@ final class RetentionTest {
                 open(CONFIG.withRetention(TWO_SEGMENTS, SegmentedLogConfig.FOREVER))) {
             append(log, 10);
 
-            assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(7, 10));
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(7, 10));
             assertThatThrownBy(() -> log.read(6))
                     .isInstanceOf(OffsetOutOfRangeException.class)
                     .hasMessage("offset 6 is outside [7, 10)");
@@ -72,7 +68,7 @@ final class RetentionTest {
         try (SegmentedLog log = open(CONFIG.withRetention(0, SegmentedLogConfig.FOREVER))) {
             append(log, 3);
 
-            assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(2, 3));
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(2, 3));
         }
     }
 
@@ -89,10 +85,10 @@ final class RetentionTest {
             clock.advance(Duration.ofMillis(1));
             append(log, 1);
 
-            assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(2, 5));
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(2, 5));
             clock.advance(Duration.ofDays(1));
             log.forgetOld();
-            assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(4, 5));
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(4, 5));
         }
     }
 
@@ -106,12 +102,12 @@ final class RetentionTest {
             append(log, 2);
             clock.advance(Duration.ofMinutes(40));
             log.forgetOld();
-            assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(0, 3));
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(0, 3));
 
             clock.advance(Duration.ofMinutes(21));
             log.forgetOld();
 
-            assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(2, 3));
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(2, 3));
         }
     }
 

@@ -8,15 +8,12 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Task 3.4: [Roller#roll], step by step.
-@Tag("task-3.4")
+/// [Roller#roll], step by step.
 final class RollerTest {
 
-    private static final String SECTION = "see TASKS.md, Task 3.4";
     private static final SegmentedLogConfig ONE_RECORD =
             SegmentedLogConfig.defaults().withSegments(1, 120);
 
@@ -44,7 +41,7 @@ final class RollerTest {
             disk.heal();
         }
 
-        assertThat(isNextThere).as(SECTION).isNotEmpty().containsOnly(true);
+        assertThat(isNextThere).isNotEmpty().containsOnly(true);
     }
 
     @Test
@@ -61,10 +58,10 @@ final class RollerTest {
             LogFixture.append(log, "b", "c");
             disk.heal();
 
-            assertThat(LogFixture.contents(log)).as(SECTION).containsExactly("a", "b", "c");
+            assertThat(LogFixture.contents(log)).containsExactly("a", "b", "c");
         }
         try (SegmentedLog log = open()) {
-            assertThat(LogFixture.contents(log)).as(SECTION).containsExactly("a", "b", "c");
+            assertThat(LogFixture.contents(log)).containsExactly("a", "b", "c");
         }
     }
 

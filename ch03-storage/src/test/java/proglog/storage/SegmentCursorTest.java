@@ -8,7 +8,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -18,7 +17,6 @@ import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 
 /// Cursors over several segments, during truncations and with interrupted threads.
-@Tag("contract")
 final class SegmentCursorTest {
 
     private static final SegmentedLogConfig CONFIG =

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
@@ -16,7 +15,6 @@ import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 
 /// [SegmentedLog#linkTo] creates a copy of a log.
-@Tag("contract")
 final class SegmentLinksTest {
 
     private static final SegmentedLogConfig SMALL =

@@ -7,16 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.CorruptLogException;
 import proglog.Producers;
 
-/// Task 3.3: [Segment#frameWith]; task 3.4: [Segment#isFull].
+/// [Segment#frameWith] and [Segment#isFull].
 final class SegmentTest {
 
-    private static final String SECTION = "see TASKS.md, Tasks";
     private static final int THREE_ENTRIES = 3 * Index.ENTRY_BYTES;
     private static final long MUCH = 1024;
 
@@ -28,57 +26,53 @@ final class SegmentTest {
     }
 
     @Test
-    @Tag("task-3.4")
     void beginsAtItsBaseAndIsFullWhenItsIndexIs() throws IOException {
         try (Segment segment = create()) {
-            assertThat(segment.next()).as(SECTION).isEqualTo(16);
+            assertThat(segment.next()).isEqualTo(16);
             assertThat(segment.isEmpty()).isTrue();
 
             for (long offset = 16; offset < 19; offset++) {
-                assertThat(segment.isFull(MUCH, 0, 1)).as(SECTION).isFalse();
-                assertThat(append(segment, "hello " + offset)).as(SECTION).isEqualTo(offset);
+                assertThat(segment.isFull(MUCH, 0, 1)).isFalse();
+                assertThat(append(segment, "hello " + offset)).isEqualTo(offset);
                 assertThat(segment.read(offset).value().toUtf8()).isEqualTo("hello " + offset);
             }
 
-            assertThat(segment.isFull(MUCH, 0, 1)).as(SECTION).isTrue();
+            assertThat(segment.isFull(MUCH, 0, 1)).isTrue();
         }
     }
 
     @Test
-    @Tag("task-3.4")
     void isFullWhenItsStoreIs() throws IOException {
         try (Segment segment = create()) {
             append(segment, "hello");
             long size = segment.store().size();
 
-            assertThat(segment.isFull(size + 1, 0, 1)).as(SECTION).isFalse();
-            assertThat(segment.isFull(size, 0, 1)).as(SECTION).isTrue();
-            assertThat(segment.isFull(size + 10, 9, 1)).as(SECTION).isFalse();
-            assertThat(segment.isFull(size + 10, 10, 1)).as(SECTION).isTrue();
+            assertThat(segment.isFull(size + 1, 0, 1)).isFalse();
+            assertThat(segment.isFull(size, 0, 1)).isTrue();
+            assertThat(segment.isFull(size + 10, 9, 1)).isFalse();
+            assertThat(segment.isFull(size + 10, 10, 1)).isTrue();
         }
     }
 
     @Test
-    @Tag("task-3.4")
     void isFullForABatchOfMoreFramesThanItHasRoomFor() throws IOException {
         try (Segment segment = create()) {
             append(segment, "hello");
 
-            assertThat(segment.isFull(MUCH, 0, 2)).as(SECTION).isFalse();
-            assertThat(segment.isFull(MUCH, 0, 3)).as(SECTION).isTrue();
+            assertThat(segment.isFull(MUCH, 0, 2)).isFalse();
+            assertThat(segment.isFull(MUCH, 0, 3)).isTrue();
         }
     }
 
     @Test
-    @Tag("task-3.3")
     void readsEveryRecordOfAFrame() throws IOException {
         try (Segment segment = create()) {
             append(segment, "a");
             append(segment, "b", "c", "d");
             append(segment, "e");
 
-            assertThat(segment.frameWith(16).count()).as(SECTION).isEqualTo(1);
-            assertThat(segment.frameWith(18)).as(SECTION).matches(f -> f.firstOffset() == 17);
+            assertThat(segment.frameWith(16).count()).isEqualTo(1);
+            assertThat(segment.frameWith(18)).matches(f -> f.firstOffset() == 17);
             assertThat(segment.read(17).value().toUtf8()).isEqualTo("b");
             assertThat(segment.read(19).value().toUtf8()).isEqualTo("d");
             assertThat(segment.read(20).value().toUtf8()).isEqualTo("e");
@@ -86,7 +80,6 @@ final class SegmentTest {
     }
 
     @Test
-    @Tag("task-3.3")
     void refusesToReadADamagedFrame() throws IOException {
         try (Segment segment = create()) {
             append(segment, "hello");
@@ -94,7 +87,6 @@ final class SegmentTest {
             LogFixture.flip(files.store(), 32 + 60);
 
             assertThatThrownBy(() -> segment.read(16))
-                    .as(SECTION)
                     .isInstanceOf(CorruptLogException.class)
                     .hasMessageStartingWith(files.store() + ", position 32: expected checksum 0x")
                     .hasMessageContaining(", found 0x");
@@ -110,7 +102,7 @@ final class SegmentTest {
         }
 
         try (Segment segment = Recovery.openLast(disk, files, THREE_ENTRIES, new Producers())) {
-            assertThat(segment.next()).as(SECTION).isEqualTo(19);
+            assertThat(segment.next()).isEqualTo(19);
             assertThat(segment.isFull(MUCH, 0, 1)).isFalse();
             assertThat(append(segment, "d")).isEqualTo(19);
             assertThat(segment.read(17).value().toUtf8()).isEqualTo("b");
@@ -119,7 +111,6 @@ final class SegmentTest {
     }
 
     @Test
-    @Tag("task-3.4")
     void isFullAtOnceWhenItIsOpenedAgainWithSmallerLimits() throws IOException {
         try (Segment segment = create()) {
             append(segment, "a");
@@ -127,11 +118,11 @@ final class SegmentTest {
         }
 
         try (Segment segment = Recovery.openLast(disk, files, Index.ENTRY_BYTES, new Producers())) {
-            assertThat(segment.isFull(MUCH, 0, 1)).as(SECTION).isTrue();
+            assertThat(segment.isFull(MUCH, 0, 1)).isTrue();
             assertThat(segment.read(17).value().toUtf8()).isEqualTo("b");
         }
         try (Segment segment = Recovery.openLast(disk, files, THREE_ENTRIES, new Producers())) {
-            assertThat(segment.isFull(100, 0, 1)).as(SECTION).isTrue();
+            assertThat(segment.isFull(100, 0, 1)).isTrue();
         }
     }
 
@@ -164,7 +155,6 @@ final class SegmentTest {
     }
 
     @Test
-    @Tag("task-3.3")
     void findsTheFirstRecordOfATime() throws IOException {
         try (Segment segment = create()) {
             assertThat(segment.lastTime()).isEmpty();
@@ -182,7 +172,6 @@ final class SegmentTest {
     }
 
     @Test
-    @Tag("task-3.3")
     void checksTheIndexOfASealedSegmentWhenItIsFirstUsed() throws IOException {
         try (Segment segment = create()) {
             append(segment, "a");

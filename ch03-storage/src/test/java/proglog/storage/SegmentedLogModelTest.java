@@ -17,7 +17,6 @@ import proglog.LogCursor;
 import proglog.OffsetRange;
 
 /// Runs random operations on a log and on a list in memory, and compares the results.
-@Tag("contract")
 final class SegmentedLogModelTest {
 
     private static final int STEPS = 120;

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Batch;
@@ -26,9 +25,7 @@ import proglog.OffsetRange;
 import proglog.ProducerSequence;
 import proglog.SettableClock;
 
-/// The log in files passes the contract tests, and has the same records after a restart. Task 3.6
-/// completes it.
-@Tag("task-3.6")
+/// The log in files passes the contract tests, and has the same records after a restart.
 final class SegmentedLogTest implements CommitLogContract {
 
     private static final SegmentedLogConfig SMALL =

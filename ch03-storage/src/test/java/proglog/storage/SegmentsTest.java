@@ -9,18 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 
-/// Task 3.3: [Segments#holding].
-@Tag("task-3.3")
+/// [Segments#holding].
 final class SegmentsTest {
-
-    private static final String SECTION = "see TASKS.md, Task 3.3";
 
     private final FaultyDisk disk = new FaultyDisk();
     private final Path directory;
@@ -48,19 +44,19 @@ final class SegmentsTest {
         long[] bases = {10, 10, 10, 13, 13, 13, 13, 13, 13, 13, 20, 20, 20};
         for (int i = 0; i < bases.length; i++) {
             assertThat(segments.holding(10 + i).base())
-                    .as("offset %s, %s", 10 + i, SECTION)
+                    .as("offset %s", 10 + i)
                     .isEqualTo(bases[i]);
         }
-        assertThat(segments.holding(-1).base()).as(SECTION).isEqualTo(10);
-        assertThat(segments.holding(Long.MAX_VALUE).base()).as(SECTION).isEqualTo(20);
+        assertThat(segments.holding(-1).base()).isEqualTo(10);
+        assertThat(segments.holding(Long.MAX_VALUE).base()).isEqualTo(20);
     }
 
     @Test
     void findsTheOnlyOne() {
         Segments one = new Segments(List.of(segments.active()));
 
-        assertThat(one.holding(0).base()).as(SECTION).isEqualTo(20);
-        assertThat(one.holding(30).base()).as(SECTION).isEqualTo(20);
+        assertThat(one.holding(0).base()).isEqualTo(20);
+        assertThat(one.holding(30).base()).isEqualTo(20);
     }
 
     @Test
@@ -73,7 +69,7 @@ final class SegmentsTest {
             some.sort((a, b) -> Long.compare(a.base(), b.base()));
             Segments many = new Segments(some);
 
-            assertThat(many.holding(100)).as(SECTION).isSameAs(some.getLast());
+            assertThat(many.holding(100)).isSameAs(some.getLast());
         }
     }
 

@@ -3,12 +3,10 @@ package proglog.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("contract")
 final class SteadyTimeTest {
 
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();

@@ -9,7 +9,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -84,7 +83,6 @@ final class StorageListenerTest {
     }
 
     @Test
-    @Tag("task-3.4")
     void isToldOfNewAndDeletedSegments() {
         Notebook notebook = new Notebook();
         try (SegmentedLog log =

@@ -9,18 +9,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.CorruptLogException;
 
-/// Task 3.2: [Store#append].
-@Tag("task-3.2")
+/// [Store#append].
 final class StoreTest {
 
-    private static final String SECTION = "see TASKS.md, Task 3.2";
     private static final StoreHeader HEADER = new StoreHeader(16, 0x1122334455667788L, 3);
 
     private final Disk disk = new LocalDisk();
@@ -55,9 +52,9 @@ final class StoreTest {
             long first = store.append(bytes("hello"));
             long second = store.append(bytes("you"));
 
-            assertThat(first).as(SECTION).isEqualTo(32);
-            assertThat(second).as(SECTION).isEqualTo(first + 5);
-            assertThat(store.size()).as(SECTION).isEqualTo(second + 3);
+            assertThat(first).isEqualTo(32);
+            assertThat(second).isEqualTo(first + 5);
+            assertThat(store.size()).isEqualTo(second + 3);
         }
     }
 
@@ -65,11 +62,11 @@ final class StoreTest {
     void letsReadersSeeWhatWasAppendedBefore() throws IOException {
         try (Store store = Store.create(disk, files, HEADER)) {
             long first = store.append(bytes("hello"));
-            assertThat(text(store.read(first, first + 5))).as(SECTION).isEqualTo("hello");
+            assertThat(text(store.read(first, first + 5))).isEqualTo("hello");
 
             long second = store.append(bytes("you"));
-            assertThat(text(store.read(first, store.size()))).as(SECTION).isEqualTo("helloyou");
-            assertThat(text(store.read(second, second + 3))).as(SECTION).isEqualTo("you");
+            assertThat(text(store.read(first, store.size()))).isEqualTo("helloyou");
+            assertThat(text(store.read(second, second + 3))).isEqualTo("you");
         }
     }
 
@@ -102,9 +99,9 @@ final class StoreTest {
         }
 
         try (Store store = Store.open(disk, files)) {
-            assertThat(store.size()).as(SECTION).isEqualTo(37);
-            assertThat(store.append(bytes("you"))).as(SECTION).isEqualTo(37);
-            assertThat(text(store.read(32, 40))).as(SECTION).isEqualTo("helloyou");
+            assertThat(store.size()).isEqualTo(37);
+            assertThat(store.append(bytes("you"))).isEqualTo(37);
+            assertThat(text(store.read(32, 40))).isEqualTo("helloyou");
         }
     }
 
@@ -119,8 +116,8 @@ final class StoreTest {
                     .hasMessage("No space left on device");
 
             faulty.heal();
-            assertThat(store.size()).as(SECTION).isEqualTo(37);
-            assertThat(store.append(bytes("kept"))).as(SECTION).isEqualTo(37);
+            assertThat(store.size()).isEqualTo(37);
+            assertThat(store.append(bytes("kept"))).isEqualTo(37);
         }
     }
 

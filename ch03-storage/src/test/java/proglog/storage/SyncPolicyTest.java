@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -18,7 +17,6 @@ import proglog.OffsetOutOfRangeException;
 import proglog.storage.FaultyDisk.Operation;
 
 /// When appended records are synced.
-@Tag("task-3.6")
 final class SyncPolicyTest {
 
     private static final SegmentedLogConfig CONFIG =

@@ -19,11 +19,9 @@ import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.OffsetRange;
 
-/// Task 3.5: opening a log removes a torn write at its end, and keeps all complete batches.
-@Tag("task-3.5")
+/// Opening a log removes a torn write at its end, and keeps all complete batches.
 final class TornTailTest {
 
-    private static final String SECTION = "see TASKS.md, Task 3.5";
     private static final SegmentedLogConfig CONFIG = SegmentedLogConfig.defaults();
 
     private final Path directory;
@@ -165,7 +163,7 @@ final class TornTailTest {
                 zeroPage(page);
 
                 assertThatThrownBy(() -> open(copy))
-                        .as("no page at %s, %s", page, SECTION)
+                        .as("no page at %s", page)
                         .isInstanceOf(CorruptLogException.class)
                         .hasMessageContaining(store + ", position ")
                         .hasMessageContaining("expected ")
@@ -197,9 +195,9 @@ final class TornTailTest {
             expected.addAll(List.of("a" + i, "b" + i));
         }
         try (SegmentedLog log = open(copy)) {
-            assertThat(LogFixture.contents(log)).as("%s, %s", what, SECTION).isEqualTo(expected);
+            assertThat(LogFixture.contents(log)).as(what).isEqualTo(expected);
             OffsetRange more = log.append(LogFixture.values(List.of("c", "d")));
-            assertThat(more.first()).as("%s, %s", what, SECTION).isEqualTo(2L * batches);
+            assertThat(more.first()).as(what).isEqualTo(2L * batches);
         }
         expected.addAll(List.of("c", "d"));
         try (SegmentedLog log = open(copy)) {

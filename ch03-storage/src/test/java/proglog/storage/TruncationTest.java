@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Batch;
@@ -17,11 +16,9 @@ import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.ProducerSequence;
 
-/// Task 3.4: [Truncation#prefix], and the other truncations.
-@Tag("task-3.4")
+/// [Truncation#prefix], and the other truncations.
 final class TruncationTest {
 
-    private static final String SECTION = "see TASKS.md, Task 3.4";
     private static final SegmentedLogConfig CONFIG =
             SegmentedLogConfig.defaults().withSegments(100_000, 3 * Index.ENTRY_BYTES);
     private static final List<String> CONTENTS =
@@ -42,7 +39,7 @@ final class TruncationTest {
                 log.truncatePrefix(offset);
 
                 assertThat(log.offsets())
-                        .as("below %s, %s", offset, SECTION)
+                        .as("below %s", offset)
                         .isEqualTo(new OffsetRange(Math.min(6, first), 8));
                 assertThat(LogFixture.files(fresh, ".store"))
                         .hasSize(3 - (int) Math.min(2, first / 3));
@@ -55,13 +52,13 @@ final class TruncationTest {
         try (SegmentedLog log = written(directory)) {
             log.truncatePrefix(Long.MAX_VALUE);
 
-            assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(6, 8));
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(6, 8));
             assertThatThrownBy(() -> log.read(5)).hasMessage("offset 5 is outside [6, 8)");
             LogFixture.append(log, "v8");
             assertThat(log.offsets()).isEqualTo(new OffsetRange(6, 9));
         }
         try (SegmentedLog log = open(directory)) {
-            assertThat(log.offsets()).as(SECTION).isEqualTo(new OffsetRange(6, 9));
+            assertThat(log.offsets()).isEqualTo(new OffsetRange(6, 9));
         }
     }
 

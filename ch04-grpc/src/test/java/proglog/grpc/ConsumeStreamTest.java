@@ -22,9 +22,8 @@ import proglog.v1.ConsumeResponse;
 import proglog.v1.LogGrpc;
 import proglog.v1.RecordBatch;
 
-/// Task 4.2: [FollowStream#pump]. It sends the records from an offset on until the client ends the
+/// [FollowStream#pump]. It sends the records from an offset on until the client ends the
 /// call.
-@Tag("task-4.2")
 final class ConsumeStreamTest {
 
     private static final String EACH_RECORD =

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.InMemoryLog;
@@ -18,11 +17,8 @@ import proglog.v1.ConsumeRequest;
 import proglog.v1.LogGrpc;
 import proglog.v1.Record;
 
-/// Task 4.2: [LogService#consume].
-@Tag("task-4.2")
+/// [LogService#consume].
 final class ConsumeTest {
-
-    private static final String SECTION = "see TASKS.md, Task 4.2";
 
     private final Loopback loopback = new Loopback();
     private final SettableClock clock = new SettableClock();
@@ -43,10 +39,9 @@ final class ConsumeTest {
 
         Record found = client.consume(at(1).build()).getRecord();
 
-        assertThat(found.getValue().toStringUtf8()).as(SECTION).isEqualTo("b");
-        assertThat(found.getOffset()).as(SECTION).isEqualTo(1);
+        assertThat(found.getValue().toStringUtf8()).isEqualTo("b");
+        assertThat(found.getOffset()).isEqualTo(1);
         assertThat(Instant.EPOCH.plusNanos(found.getAppendTimeUnixNanos()))
-                .as(SECTION)
                 .isEqualTo(second);
     }
 
@@ -61,7 +56,7 @@ final class ConsumeTest {
                 client.consume(ConsumeRequest.newBuilder().setFromTimeUnixNanos(time).build())
                         .getRecord();
 
-        assertThat(found.getOffset()).as(SECTION).isEqualTo(1);
+        assertThat(found.getOffset()).isEqualTo(1);
     }
 
     @Test
@@ -82,24 +77,20 @@ final class ConsumeTest {
         var hurried = client.withDeadlineAfter(500, TimeUnit.MILLISECONDS);
 
         assertThatThrownBy(() -> hurried.consume(fresh))
-                .as(SECTION)
                 .isInstanceOfSatisfying(
                         StatusRuntimeException.class,
                         failure ->
                                 assertThat(failure.getStatus().getCode())
-                                        .as(SECTION)
                                         .isEqualTo(Status.Code.DEADLINE_EXCEEDED));
     }
 
     private static void assertFails(Runnable call, Status.Code code, String description) {
         assertThatThrownBy(call::run)
-                .as(SECTION)
                 .isInstanceOfSatisfying(
                         StatusRuntimeException.class,
                         failure -> {
-                            assertThat(failure.getStatus().getCode()).as(SECTION).isEqualTo(code);
+                            assertThat(failure.getStatus().getCode()).isEqualTo(code);
                             assertThat(failure.getStatus().getDescription())
-                                    .as(SECTION)
                                     .isEqualTo(description);
                         });
     }

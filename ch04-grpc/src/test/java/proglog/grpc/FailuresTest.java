@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -76,7 +75,6 @@ final class FailuresTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    @Tag("task-4.4")
     void areTheSameForTheClient(Case expected) {
         log.fail(_ -> Optional.of(expected.failure()));
 
@@ -88,7 +86,6 @@ final class FailuresTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    @Tag("task-4.1")
     void endAStreamWithTheirStatus(Case expected) {
         log.fail(batch ->
                 batch.values().getFirst().equals(Bytes.utf8("b"))
@@ -172,7 +169,6 @@ final class FailuresTest {
     }
 
     @Test
-    @Tag("task-4.4")
     void tellTheClientThatItIsNotPermitted() {
         ServerInterceptor denying =
                 new ServerInterceptor() {

@@ -13,9 +13,8 @@ import proglog.Bytes;
 import proglog.Deadline;
 import proglog.InMemoryLog;
 
-/// Task 4.2: [FollowStream#pump]. A client that stops reading costs the server little memory, and
+/// [FollowStream#pump]. A client that stops reading costs the server little memory, and
 /// loses no record.
-@Tag("task-4.2")
 final class FlowControlTest {
 
     private static final int VALUE_BYTES = 1000;

@@ -15,7 +15,6 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Batch;
@@ -27,8 +26,7 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
 
-/// Task 4.4: what a producer learns of an append whose answer got lost.
-@Tag("task-4.4")
+/// What a producer learns of an append whose answer got lost.
 final class LostAnswerTest {
 
     private static final Batch BATCH =

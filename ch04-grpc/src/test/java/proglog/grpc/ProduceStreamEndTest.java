@@ -121,7 +121,6 @@ final class ProduceStreamEndTest {
 
     @Test
     @Tag("seconds")
-    @Tag("task-4.3")
     void stopsAppendingWhenTheClientReadsNoAnswers() {
         ClientStream<ProduceRequest, ProduceResponse> stream =
                 ClientStream.open(

@@ -11,7 +11,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Batch;
@@ -20,8 +19,7 @@ import proglog.OffsetRange;
 import proglog.v1.ProduceRequest;
 import proglog.v1.ProduceResponse;
 
-/// Task 4.3: [ProduceStream#begin]. Many appends on one stream, answered in order.
-@Tag("task-4.3")
+/// [ProduceStream#begin]. Many appends on one stream, answered in order.
 final class ProduceStreamTest {
 
     private final Loopback loopback = new Loopback();

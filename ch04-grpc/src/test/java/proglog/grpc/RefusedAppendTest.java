@@ -8,17 +8,13 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Bytes;
 import proglog.InMemoryLog;
 
-/// Task 4.4: what a status without details means for an append that the server has answered.
-@Tag("task-4.4")
+/// What a status without details means for an append that the server has answered.
 final class RefusedAppendTest {
-
-    private static final String SECTION = "see TASKS.md, Task 4.4";
 
     private final Loopback loopback = new Loopback();
 
@@ -47,7 +43,6 @@ final class RefusedAppendTest {
                                                 .serve(new LogService(new InMemoryLog())))));
 
         assertThatThrownBy(() -> refused.append(Bytes.utf8("a")))
-                .as(SECTION)
                 .isExactlyInstanceOf(failure)
                 .hasMessageEndingWith("the server's reason");
     }

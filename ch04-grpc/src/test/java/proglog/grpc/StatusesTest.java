@@ -7,7 +7,6 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,11 +18,8 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerForgottenException;
 
-/// Task 4.1: [Statuses#of].
-@Tag("task-4.1")
+/// [Statuses#of].
 final class StatusesTest {
-
-    private static final String SECTION = "see TASKS.md, Task 4.1";
 
     record Case(CommitLogException failure, Status.Code code) {}
 
@@ -42,7 +38,6 @@ final class StatusesTest {
     @MethodSource("failures")
     void haveACodeForEachFailure(Case one) {
         assertThat(Statuses.of(one.failure()).getStatus().getCode())
-                .as(SECTION)
                 .isEqualTo(one.code());
     }
 
@@ -51,7 +46,7 @@ final class StatusesTest {
     void becomeTheSameFailureForTheClient(Case one) {
         Optional<CommitLogException> received = FailureDetails.failure(Statuses.of(one.failure()));
 
-        assertThat(received.orElseThrow()).as(SECTION).isInstanceOf(kind(one.failure()));
+        assertThat(received.orElseThrow()).isInstanceOf(kind(one.failure()));
     }
 
     @Test
@@ -61,9 +56,9 @@ final class StatusesTest {
         var received =
                 (OffsetOutOfRangeException) FailureDetails.failure(Statuses.of(sent)).orElseThrow();
 
-        assertThat(received.offset()).as(SECTION).isEqualTo(7);
-        assertThat(received.range()).as(SECTION).isEqualTo(new OffsetRange(3, 5));
-        assertThat(received).as(SECTION).hasMessage("offset 7 is outside [3, 5)");
+        assertThat(received.offset()).isEqualTo(7);
+        assertThat(received.range()).isEqualTo(new OffsetRange(3, 5));
+        assertThat(received).hasMessage("offset 7 is outside [3, 5)");
     }
 
     @Test
@@ -73,7 +68,6 @@ final class StatusesTest {
 
         for (CommitLogException failure : new CommitLogException[] {damaged, failed}) {
             assertThat(Statuses.of(failure).getStatus().getDescription())
-                    .as(SECTION)
                     .doesNotContain("store");
         }
     }
@@ -85,7 +79,6 @@ final class StatusesTest {
 
         assertThat(FailureDetails.failure(connection)).isEmpty();
         assertThat(FailureDetails.failure(Statuses.of(LogUnavailableException.closed())))
-                .as(SECTION)
                 .isPresent();
     }
 

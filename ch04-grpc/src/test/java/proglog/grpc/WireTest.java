@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Batch;
 import proglog.Bytes;
@@ -13,11 +12,8 @@ import proglog.ProducerSequence;
 import proglog.v1.ProduceRequest;
 import proglog.v1.Record;
 
-/// Task 4.1: [Wire#batch].
-@Tag("task-4.1")
+/// [Wire#batch].
 final class WireTest {
-
-    private static final String SECTION = "see TASKS.md, Task 4.1";
 
     @Test
     void readsARecordAsABatchOfOne() {
@@ -25,7 +21,7 @@ final class WireTest {
 
         Batch batch = Wire.batch(ProduceRequest.newBuilder().setRecord(record).build());
 
-        assertThat(batch.values()).as(SECTION).containsExactly(Bytes.utf8("a"));
+        assertThat(batch.values()).containsExactly(Bytes.utf8("a"));
         assertThat(batch.sequence().isNone())
                 .as("a request without a producer id has no sequence")
                 .isTrue();
@@ -42,7 +38,6 @@ final class WireTest {
                                 .build());
 
         assertThat(batch.values())
-                .as(SECTION)
                 .containsExactly(Bytes.utf8("a"), Bytes.EMPTY, Bytes.utf8("c"));
     }
 
@@ -56,14 +51,12 @@ final class WireTest {
                         .build();
 
         assertThat(Wire.batch(request).sequence())
-                .as(SECTION)
                 .isEqualTo(new ProducerSequence(-7, 3));
     }
 
     @Test
     void refusesARequestThatHoldsNothing() {
         assertThatThrownBy(() -> Wire.batch(ProduceRequest.getDefaultInstance()))
-                .as(SECTION)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
                         "a request to produce holds either a record or values, this one neither");
@@ -78,7 +71,6 @@ final class WireTest {
                         .build();
 
         assertThatThrownBy(() -> Wire.batch(both))
-                .as(SECTION)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("a request to produce holds either a record or values, this one both");
     }
@@ -89,12 +81,11 @@ final class WireTest {
         for (int i = 0; i < Wire.MAX_VALUES; i++) {
             request.addValues(ByteString.EMPTY);
         }
-        assertThat(Wire.batch(request.build()).size()).as(SECTION).isEqualTo(Wire.MAX_VALUES);
+        assertThat(Wire.batch(request.build()).size()).isEqualTo(Wire.MAX_VALUES);
 
         request.addValues(ByteString.EMPTY);
 
         assertThatThrownBy(() -> Wire.batch(request.build()))
-                .as(SECTION)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
                         "a request to produce holds at most %s values, this one %s",
@@ -107,8 +98,8 @@ final class WireTest {
         Batch many =
                 new Batch(List.of(Bytes.utf8("a"), Bytes.utf8("b")), new ProducerSequence(1, 3));
 
-        assertThat(Wire.batch(Wire.request(one))).as(SECTION).isEqualTo(one);
-        assertThat(Wire.batch(Wire.request(many))).as(SECTION).isEqualTo(many);
+        assertThat(Wire.batch(Wire.request(one))).isEqualTo(one);
+        assertThat(Wire.batch(Wire.request(many))).isEqualTo(many);
     }
 
     private static ByteString utf8(String text) {

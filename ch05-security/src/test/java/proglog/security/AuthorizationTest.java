@@ -5,18 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.LoggedLines;
 
-/// Task 5.4: [Authorization#interceptCall]. Which calls reach the service.
-@Tag("task-5.4")
+/// [Authorization#interceptCall]. Which calls reach the service.
 final class AuthorizationTest {
-
-    private static final String SECTION = "see TASKS.md, Task 5.4";
 
     private final SwitchableAuthorizer rules = new SwitchableAuthorizer();
     private final GuardedService service = new GuardedService(rules);
@@ -43,7 +39,6 @@ final class AuthorizationTest {
             assertThat(audit.lines()).singleElement().asString().startsWith("INFO denied ");
         }
         assertThat(call.end())
-                .as(SECTION)
                 .isEqualTo("PERMISSION_DENIED: nobody is not permitted to %s *".formatted(phrase));
         assertThat(service.wasReached()).as("whether a denied call reached the service").isFalse();
     }
@@ -56,7 +51,6 @@ final class AuthorizationTest {
         service.start(call);
 
         assertThat(call.end())
-                .as(SECTION)
                 .isEqualTo("PERMISSION_DENIED: " + method + " is open to no one");
         assertThat(service.wasReached()).as("whether a denied call reached the service").isFalse();
     }
@@ -64,7 +58,6 @@ final class AuthorizationTest {
     @Test
     void escapesTheNameOfAnUnlistedMethod() {
         assertThat(endOf(new Authorization(rules), "a.Service/two\nlines"))
-                .as(SECTION)
                 .isEqualTo("PERMISSION_DENIED: a.Service/two\\u{a}lines is open to no one");
     }
 
@@ -130,7 +123,7 @@ final class AuthorizationTest {
 
         service.startWithoutSubject(call);
 
-        assertThat(call.end()).as(SECTION).startsWith("UNAUTHENTICATED");
+        assertThat(call.end()).startsWith("UNAUTHENTICATED");
         assertThat(service.wasReached()).as("whether a denied call reached the service").isFalse();
     }
 

@@ -7,11 +7,9 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A call whose right was revoked.
-@Tag("task-5.5")
 final class DeniedCallTest {
 
     private final SwitchableAuthorizer rules = new SwitchableAuthorizer();

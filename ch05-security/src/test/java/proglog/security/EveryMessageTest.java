@@ -7,17 +7,14 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.LoggedLines;
 
-/// Task 5.5: [GuardedCall#sendMessage] and [GuardedListener#onMessage]. What happens to a call when
+/// [GuardedCall#sendMessage] and [GuardedListener#onMessage]. What happens to a call when
 /// the rules change while it is open.
-@Tag("task-5.5")
 final class EveryMessageTest {
 
-    private static final String SECTION = "see TASKS.md, Task 5.5";
     private static final String DENIED_PRODUCE =
             "PERMISSION_DENIED: nobody is not permitted to produce to *";
     private static final String DENIED_CONSUME =
@@ -36,7 +33,7 @@ final class EveryMessageTest {
             service.call().sendMessage("record");
         }
 
-        assertThat(rules.asked).as(SECTION).hasValue(1);
+        assertThat(rules.asked).hasValue(1);
     }
 
     @Test
@@ -47,8 +44,8 @@ final class EveryMessageTest {
         rules.permitAll(true);
         service.call().sendMessage("record");
 
-        assertThat(call.sent).as(SECTION).containsExactly("record");
-        assertThat(call.end()).as(SECTION).isEqualTo("open");
+        assertThat(call.sent).containsExactly("record");
+        assertThat(call.end()).isEqualTo("open");
     }
 
     @Test
@@ -69,9 +66,9 @@ final class EveryMessageTest {
         service.call().close(Status.INTERNAL, new Metadata());
         listener.onComplete();
 
-        assertThat(call.sent).as(SECTION).containsExactly("before");
-        assertThat(call.end()).as(SECTION).isEqualTo(DENIED_CONSUME);
-        assertThat(service.events).as(SECTION).containsExactly("cancel");
+        assertThat(call.sent).containsExactly("before");
+        assertThat(call.end()).isEqualTo(DENIED_CONSUME);
+        assertThat(service.events).containsExactly("cancel");
     }
 
     @Test
@@ -85,12 +82,12 @@ final class EveryMessageTest {
         listener.onMessage("third");
         listener.onHalfClose();
         service.call().sendMessage("answer to the first"); // it is stored, so the client must know
-        assertThat(call.end()).as(SECTION).isEqualTo("open");
+        assertThat(call.end()).isEqualTo("open");
         service.call().close(Status.OK, new Metadata());
 
-        assertThat(service.events).as(SECTION).containsExactly("first", "half-close");
-        assertThat(call.sent).as(SECTION).containsExactly("answer to the first");
-        assertThat(call.end()).as(SECTION).isEqualTo(DENIED_PRODUCE);
+        assertThat(service.events).containsExactly("first", "half-close");
+        assertThat(call.sent).containsExactly("answer to the first");
+        assertThat(call.end()).isEqualTo(DENIED_PRODUCE);
     }
 
     @Test
@@ -117,8 +114,8 @@ final class EveryMessageTest {
         rules.permitAll(false);
         listener.onHalfClose();
 
-        assertThat(service.events).as(SECTION).containsExactly("value", "cancel");
-        assertThat(call.end()).as(SECTION).isEqualTo(DENIED_PRODUCE);
+        assertThat(service.events).containsExactly("value", "cancel");
+        assertThat(call.end()).isEqualTo(DENIED_PRODUCE);
     }
 
     @Test
@@ -131,8 +128,8 @@ final class EveryMessageTest {
         listener.onMessage("late");
         listener.onComplete();
 
-        assertThat(call.end()).as(SECTION).isEqualTo("OK: null");
-        assertThat(service.events).as(SECTION).containsExactly("complete");
+        assertThat(call.end()).isEqualTo("OK: null");
+        assertThat(service.events).containsExactly("complete");
     }
 
     // The fake call throws when it is used after its end, which reveals a race.
@@ -148,7 +145,7 @@ final class EveryMessageTest {
             listener.onMessage("denied");
 
             assertThat(worker.result()).isTrue();
-            assertThat(call.end()).as(SECTION).isIn(DENIED_PRODUCE, "OK: null");
+            assertThat(call.end()).isIn(DENIED_PRODUCE, "OK: null");
         }
     }
 

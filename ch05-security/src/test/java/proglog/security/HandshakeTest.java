@@ -18,14 +18,12 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Task 5.2: [TlsContexts]. Which certificates clients and servers accept.
-@Tag("task-5.2")
+/// [TlsContexts]. Which certificates clients and servers accept.
 final class HandshakeTest {
 
     @TempDir private Path folder;

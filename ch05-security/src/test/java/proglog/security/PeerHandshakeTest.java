@@ -16,13 +16,11 @@ import static proglog.security.HandshakeCase.trusting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Nodes accept only other nodes, and only from an address that their certificate names.
-@Tag("task-5.2")
 final class PeerHandshakeTest {
 
     @TempDir private Path folder;

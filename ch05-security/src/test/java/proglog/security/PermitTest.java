@@ -2,11 +2,9 @@ package proglog.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Task 5.4: [Permit#holds].
-@Tag("task-5.4")
+/// [Permit#holds].
 final class PermitTest {
 
     private static final Subject ALICE = new Subject("alice");

@@ -24,14 +24,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.LoggedLines;
 
 /// Nodes that connect to each other over TLS for a protocol other than gRPC.
-@Tag("task-5.2")
 final class RawPeersTest {
 
     private static final String HERE = "127.0.0.1";

@@ -12,16 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.LoggedLines;
 
-@Tag("task-5.3")
 final class ReloadedFilesTest {
-
-    private static final String SECTION = "see TASKS.md, Task 5.3";
 
     private static final Duration NEVER = Duration.ofDays(1);
 
@@ -44,7 +40,7 @@ final class ReloadedFilesTest {
     @Test
     void readsTheFilesTogether() throws IOException {
         try (ReloadedFiles<String> files = open(NEVER)) {
-            assertThat(files.current()).as(SECTION).isEqualTo("a1b1");
+            assertThat(files.current()).isEqualTo("a1b1");
             assertThat(files.check()).as("check() without a valid change").isFalse();
         }
     }
@@ -55,9 +51,8 @@ final class ReloadedFilesTest {
             Files.writeString(second, "b2");
 
             assertThat(files.check()).as("check() after a valid change").isTrue();
-            assertThat(files.current()).as(SECTION).isEqualTo("a1b2");
+            assertThat(files.current()).isEqualTo("a1b2");
             assertThat(logged.lines())
-                    .as(SECTION)
                     .containsExactly(
                             "INFO %s, %s changed and is in force".formatted(first, second));
         }
@@ -71,7 +66,7 @@ final class ReloadedFilesTest {
             Files.setLastModifiedTime(first, time);
 
             assertThat(files.check()).as("check() after a valid change").isTrue();
-            assertThat(files.current()).as(SECTION).isEqualTo("a2b1");
+            assertThat(files.current()).isEqualTo("a2b1");
         }
     }
 
@@ -82,7 +77,7 @@ final class ReloadedFilesTest {
             Files.move(next, first, StandardCopyOption.ATOMIC_MOVE);
 
             assertThat(files.check()).as("check() after a valid change").isTrue();
-            assertThat(files.current()).as(SECTION).isEqualTo("a2b1");
+            assertThat(files.current()).isEqualTo("a2b1");
         }
     }
 
@@ -101,7 +96,7 @@ final class ReloadedFilesTest {
             Files.move(next, link, StandardCopyOption.ATOMIC_MOVE);
 
             assertThat(files.check()).as("check() after a valid change").isTrue();
-            assertThat(files.current()).as(SECTION).isEqualTo("a2b1");
+            assertThat(files.current()).isEqualTo("a2b1");
         }
     }
 
@@ -113,9 +108,8 @@ final class ReloadedFilesTest {
             assertThat(files.check()).as("check() without a valid change").isFalse();
             assertThat(files.check()).as("check() without a valid change").isFalse();
 
-            assertThat(files.current()).as(SECTION).isEqualTo("a1b1");
+            assertThat(files.current()).isEqualTo("a1b1");
             assertThat(logged.lines())
-                    .as(SECTION)
                     .containsExactly(
                             ("WARN %s, %s changed but is invalid; the old contents stay in force:"
                                             + " %s is bad")
@@ -130,16 +124,15 @@ final class ReloadedFilesTest {
             files.check();
             files.check();
 
-            assertThat(files.current()).as(SECTION).isEqualTo("a1b1");
+            assertThat(files.current()).isEqualTo("a1b1");
             assertThat(logged.lines())
-                    .as(SECTION)
                     .singleElement()
                     .asString()
                     .endsWith("in force: %s does not exist".formatted(second));
 
             Files.writeString(second, "b2");
             assertThat(files.check()).as("check() after a valid change").isTrue();
-            assertThat(files.current()).as(SECTION).isEqualTo("a1b2");
+            assertThat(files.current()).isEqualTo("a1b2");
         }
     }
 
@@ -176,7 +169,6 @@ final class ReloadedFilesTest {
         Files.delete(first);
 
         assertThatThrownBy(() -> open(NEVER))
-                .as(SECTION)
                 .isInstanceOf(IOException.class)
                 .hasMessage("%s does not exist", first);
     }
@@ -191,7 +183,7 @@ final class ReloadedFilesTest {
         files.close();
 
         Files.writeString(second, "b3");
-        assertThat(files.current()).as(SECTION).isEqualTo("a1b2");
+        assertThat(files.current()).isEqualTo("a1b2");
     }
 
     private ReloadedFiles<String> open(Duration period) throws IOException {

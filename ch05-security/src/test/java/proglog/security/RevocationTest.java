@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
@@ -27,7 +26,6 @@ import proglog.v1.ProduceResponse;
 import proglog.v1.Record;
 
 /// A right that is revoked while a stream is open, over real sockets with real certificates.
-@Tag("contract")
 final class RevocationTest {
 
     private static final String[] BOTH = {"p, alice, *, produce", "p, alice, *, consume"};

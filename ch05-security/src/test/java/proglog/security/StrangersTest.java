@@ -12,7 +12,6 @@ import java.util.SplittableRandom;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,6 @@ final class StrangersTest {
     }
 
     @Test
-    @Tag("task-5.2")
     void areRefusedWithTls12() throws IOException {
         try (HealthServer server = HealthServer.start(tls.server())) {
             assertThatThrownBy(() -> TlsProbe.create().connect(server.port(), "TLSv1.2").close())
@@ -137,7 +135,6 @@ final class StrangersTest {
     }
 
     @Test
-    @Tag("task-5.2")
     void cannotResumeASession() throws IOException {
         try (HealthServer server = HealthServer.start(tls.serverForAnyone())) {
             TlsProbe probe = TlsProbe.create();

@@ -22,7 +22,6 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,8 +31,7 @@ import proglog.v1.LogGrpc;
 import proglog.v1.ProduceRequest;
 import proglog.v1.ProduceResponse;
 
-/// Task 6.3: [CallLine#write], without a network.
-@Tag("task-6.3")
+/// [CallLine#write], without a network.
 final class CallLineTest {
 
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";

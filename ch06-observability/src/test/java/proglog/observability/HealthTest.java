@@ -11,18 +11,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.LogUnavailableException;
 import proglog.observability.HealthReport.Finding;
 
-/// Task 6.4: [Health#ready] and [Health#tell]. When a process is live, when it is ready, and what a
+/// [Health#ready] and [Health#tell]. When a process is live, when it is ready, and what a
 /// check does that throws or hangs.
-@Tag("task-6.4")
 final class HealthTest {
-
-    private static final String SECTION = "see TASKS.md, Task 6.4";
 
     private static final Finding SERVING = new Finding("server", "");
 
@@ -37,12 +33,11 @@ final class HealthTest {
     void isLiveButNotReadyBeforeItHasStarted() {
         assertThat(health.live().holds()).as("whether it is live").isTrue();
         assertThat(health.ready().checks())
-                .as(SECTION)
                 .containsExactly(new Finding("server", "starting"));
 
         health.started();
 
-        assertThat(health.ready()).as(SECTION).isEqualTo(new HealthReport(List.of(SERVING)));
+        assertThat(health.ready()).isEqualTo(new HealthReport(List.of(SERVING)));
         assertThat(health.ready().holds()).as("whether it is ready").isTrue();
     }
 
@@ -53,7 +48,6 @@ final class HealthTest {
         health.stopping();
 
         assertThat(health.ready().checks())
-                .as(SECTION)
                 .containsExactly(new Finding("server", "stopping"));
         assertThat(health.live().holds()).as("whether it is live").isTrue();
     }
@@ -65,7 +59,6 @@ final class HealthTest {
         health.started();
 
         assertThat(health.ready().checks())
-                .as(SECTION)
                 .containsExactly(SERVING, new Finding("cluster", "no leader"));
         problem = "";
         assertThat(health.ready().holds()).as("whether it is ready").isTrue();
@@ -76,7 +69,6 @@ final class HealthTest {
         health.addLive("threads", () -> Optional.of("none left")).started();
 
         assertThat(health.live().checks())
-                .as(SECTION)
                 .containsExactly(new Finding("threads", "none left"));
         assertThat(health.ready().holds()).as("whether it is ready").isFalse();
     }
@@ -101,7 +93,6 @@ final class HealthTest {
         health.started();
 
         assertThat(health.ready().checks())
-                .as(SECTION)
                 .containsExactly(
                         SERVING,
                         new Finding("log", "the log is closed"),
@@ -118,7 +109,6 @@ final class HealthTest {
         impatient.started();
 
         assertThat(impatient.ready().checks())
-                .as(SECTION)
                 .containsExactly(
                         SERVING,
                         new Finding("peer", "no response within 300 ms"),
@@ -152,7 +142,7 @@ final class HealthTest {
             assertThat(impatient.live().holds()).as("whether it is live").isFalse();
         }
 
-        assertThat(runs).as(SECTION).hasValue(1);
+        assertThat(runs).hasValue(1);
         released.countDown();
         Background.until(() -> impatient.live().holds());
     }
@@ -162,11 +152,11 @@ final class HealthTest {
         List<Boolean> states = new ArrayList<>();
         health.addReady("log", this::problem);
         health.listen(states::add);
-        assertThat(states).as(SECTION).containsExactly(false);
+        assertThat(states).containsExactly(false);
 
         health.started();
         var _ = health.ready();
-        assertThat(states).as(SECTION).containsExactly(false, true);
+        assertThat(states).containsExactly(false, true);
 
         problem = "full";
         var _ = health.ready();
@@ -174,7 +164,7 @@ final class HealthTest {
         var _ = health.ready();
         health.stopping();
         var _ = health.ready();
-        assertThat(states).as(SECTION).containsExactly(false, true, false, true, false);
+        assertThat(states).containsExactly(false, true, false, true, false);
     }
 
     @Test

@@ -9,15 +9,11 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.data.StatusData;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.LogUnavailableException;
 
-/// Task 6.1: [LogSpans#around].
-@Tag("task-6.1")
+/// [LogSpans#around].
 final class LogSpansTest {
-
-    private static final String SECTION = "see TASKS.md, Task 6.1";
 
     private final Observed observed = Observed.everything();
     private final LogSpans spans = new LogSpans(observed.telemetry().tracer());
@@ -29,13 +25,12 @@ final class LogSpansTest {
 
     @Test
     void haveANameAndTheNumberOfRecords() {
-        assertThat(spans.around("log append", 3, () -> "done")).as(SECTION).isEqualTo("done");
+        assertThat(spans.around("log append", 3, () -> "done")).isEqualTo("done");
 
-        assertThat(only().getName()).as(SECTION).isEqualTo("log append");
+        assertThat(only().getName()).isEqualTo("log append");
         assertThat(only().getAttributes().get(AttributeKey.longKey("proglog.records")))
-                .as(SECTION)
                 .isEqualTo(3);
-        assertThat(only().getStatus()).as(SECTION).isEqualTo(StatusData.unset());
+        assertThat(only().getStatus()).isEqualTo(StatusData.unset());
     }
 
     @Test
@@ -49,9 +44,8 @@ final class LogSpansTest {
                             return Span.current().getSpanContext().getSpanId();
                         });
 
-        assertThat(only().getSpanId()).as(SECTION).isEqualTo(inside);
+        assertThat(only().getSpanId()).isEqualTo(inside);
         assertThat(only().getAttributes().get(AttributeKey.longKey("proglog.offset")))
-                .as(SECTION)
                 .isEqualTo(7);
         assertThat(Span.current().getSpanContext().isValid())
                 .as("whether a span is still current")
@@ -69,14 +63,11 @@ final class LogSpansTest {
                                 () -> {
                                     throw failure;
                                 }))
-                .as(SECTION)
                 .isSameAs(failure);
 
         assertThat(only().getStatus())
-                .as(SECTION)
                 .isEqualTo(StatusData.create(StatusCode.ERROR, "the log is closed"));
         assertThat(only().getAttributes().get(AttributeKey.stringKey("error.type")))
-                .as(SECTION)
                 .isEqualTo("unavailable");
         assertThat(Span.current().getSpanContext().isValid())
                 .as("whether a span is still current")
@@ -84,7 +75,7 @@ final class LogSpansTest {
     }
 
     private SpanData only() {
-        assertThat(observed.spans()).as(SECTION).hasSize(1);
+        assertThat(observed.spans()).hasSize(1);
         return observed.spans().getFirst();
     }
 }

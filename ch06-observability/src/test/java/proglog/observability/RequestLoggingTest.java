@@ -12,7 +12,6 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Bytes;
@@ -25,11 +24,8 @@ import proglog.OffsetOutOfRangeException;
 import proglog.grpc.LogServer;
 import proglog.grpc.RemoteLog;
 
-/// Task 6.3: [CallLine#write]. The log line of each call.
-@Tag("task-6.3")
+/// [CallLine#write]. The log line of each call.
 final class RequestLoggingTest {
-
-    private static final String SECTION = "see TASKS.md, Task 6.3";
 
     private final Observed observed = Observed.everything();
     private final LoggedLines logged = LoggedLines.allOf(RequestLogging.class);
@@ -52,7 +48,6 @@ final class RequestLoggingTest {
         }
 
         assertThat(onlyLine())
-                .as(SECTION)
                 .matches(
                         "INFO log\\.v1\\.Log/Produce OK in \\d+\\.\\d ms, 1 in, 1 out,"
                                 + " from /127\\.0\\.0\\.1:\\d+ as -");
@@ -65,7 +60,6 @@ final class RequestLoggingTest {
         }
 
         assertThat(onlyLine())
-                .as(SECTION)
                 .startsWith("INFO log.v1.Log/Consume OUT_OF_RANGE (offset 7 is outside [0, 0)) in")
                 .contains("1 in, 0 out");
     }
@@ -78,7 +72,7 @@ final class RequestLoggingTest {
                     .isInstanceOf(LogUnavailableException.class);
         }
 
-        assertThat(onlyLine()).as(SECTION).startsWith("WARN log.v1.Log/Produce UNAVAILABLE (");
+        assertThat(onlyLine()).startsWith("WARN log.v1.Log/Produce UNAVAILABLE (");
     }
 
     @Test
@@ -87,7 +81,7 @@ final class RequestLoggingTest {
             remote.append(Bytes.utf8("a"));
         }
 
-        assertThat(onlyLine()).as(SECTION).startsWith("WARN log.v1.Log/Produce OK in");
+        assertThat(onlyLine()).startsWith("WARN log.v1.Log/Produce OK in");
     }
 
     @Test
@@ -97,14 +91,12 @@ final class RequestLoggingTest {
                 LogCursor cursor = remote.follow(0)) {
             cursor.next();
             assertThat(logged.lines())
-                    .as(SECTION)
                     .noneMatch(line -> line.contains("ConsumeStream"));
         }
 
         Background.until(
                 () -> logged.lines().stream().anyMatch(line -> line.contains("ConsumeStream")));
         assertThat(logged.lines().getLast())
-                .as(SECTION)
                 .startsWith("INFO log.v1.Log/ConsumeStream CANCELLED (the client went away) in")
                 .contains("1 in, 1 out");
     }
@@ -119,7 +111,7 @@ final class RequestLoggingTest {
                     .isInstanceOf(IllegalArgumentException.class);
         }
 
-        assertThat(onlyLine()).as(SECTION).contains("(a\\u{a}INFO b\\u{1b}[31m)");
+        assertThat(onlyLine()).contains("(a\\u{a}INFO b\\u{1b}[31m)");
     }
 
     private static final class InvalidDescription implements ServerInterceptor {
@@ -139,12 +131,12 @@ final class RequestLoggingTest {
         HealthGrpc.newBlockingStub(observed.plainChannel(server))
                 .check(HealthCheckRequest.getDefaultInstance());
 
-        assertThat(onlyLine()).as(SECTION).startsWith("DEBUG grpc.health.v1.Health/Check OK in");
+        assertThat(onlyLine()).startsWith("DEBUG grpc.health.v1.Health/Check OK in");
     }
 
     private String onlyLine() {
         Background.until(() -> !logged.lines().isEmpty());
-        assertThat(logged.lines()).as(SECTION).hasSize(1);
+        assertThat(logged.lines()).hasSize(1);
         return logged.lines().getFirst();
     }
 }

@@ -12,12 +12,10 @@ import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.trace.samplers.SamplingDecision;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Task 6.1: [RequestSampler#shouldSample]. Which requests are traced.
-@Tag("task-6.1")
+/// [RequestSampler#shouldSample]. Which requests are traced.
 final class RequestSamplerTest {
 
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";

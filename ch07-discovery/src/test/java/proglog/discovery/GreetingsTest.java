@@ -14,7 +14,6 @@ import proglog.Background;
 import proglog.LoggedLines;
 
 /// Members of the cluster `proglog` meet those of `proglog/restored`.
-@Tag("contract")
 final class GreetingsTest {
 
     private static final String FORMER = "proglog";

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Which nodes may connect, after the TLS handshake.
-@Tag("task-7.2")
 final class HandshakeCheckTest {
 
     private static final Hello SELF = new Hello("ours", "a", "a:1", "run-a");

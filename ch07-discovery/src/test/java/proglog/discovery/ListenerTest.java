@@ -8,14 +8,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.LoggedLines;
 
 /// Listeners get every change that still holds, in order.
-@Tag("contract")
 final class ListenerTest {
 
     private final Members members;

@@ -12,7 +12,6 @@ import proglog.Background;
 
 /// Members that join, leave and fail.
 @Tag("cluster")
-@Tag("contract")
 final class MembershipClusterTest {
 
     private final Members members;

@@ -6,14 +6,12 @@ import static proglog.discovery.MembershipViewTest.state;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.discovery.MembershipEvent.Failed;
 import proglog.discovery.MembershipEvent.Joined;
 import proglog.discovery.MembershipEvent.Left;
 
 /// The events between two views.
-@Tag("task-7.1")
 final class MembershipViewChangesTest {
 
     private static final Member A = new Member("a", "a:1", Map.of());

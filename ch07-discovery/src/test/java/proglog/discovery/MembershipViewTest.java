@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The states of the members, from one look to the next.
-@Tag("task-7.1")
 final class MembershipViewTest {
 
     @Test

@@ -13,7 +13,6 @@ import proglog.LoggedLines;
 
 /// Two members with one name.
 @Tag("cluster")
-@Tag("contract")
 final class NameClashClusterTest {
 
     private final Members members;

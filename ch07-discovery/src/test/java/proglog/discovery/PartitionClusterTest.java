@@ -15,7 +15,6 @@ import proglog.FreePorts;
 
 /// Members that work, and cannot reach each other for a while.
 @Tag("cluster")
-@Tag("contract")
 final class PartitionClusterTest {
 
     private final Members members;

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Members in processes that a test kills and stops.
 @Tag("cluster")
-@Tag("contract")
 final class ProcessClusterTest {
 
     private final Path folder;

@@ -3,7 +3,6 @@ package proglog.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Bytes;
@@ -11,7 +10,6 @@ import proglog.CommitLog;
 import proglog.InMemoryLog;
 
 /// Why copying is not replication, which is the reason for chapter 8.
-@Tag("contract")
 final class ReplicatorFlawTest {
 
     private final CommitLog a = new InMemoryLog();

@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Bytes;
@@ -19,10 +18,9 @@ import proglog.LogUnavailableException;
 import proglog.LoggedLines;
 
 /// Copying the logs of members that join.
-@Tag("task-7.4")
 final class ReplicatorTest {
 
-    // Less than `./learn check` gives a test, so that the failure says what did not happen.
+    // Less than a test's timeout, so that the failure says what did not happen.
     private static final Duration PATIENCE = Duration.ofSeconds(25);
     private static final Set<Thread.State> WAITING =
             Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);

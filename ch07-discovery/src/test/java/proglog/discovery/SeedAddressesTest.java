@@ -8,13 +8,11 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The seed addresses.
-@Tag("task-7.3")
 final class SeedAddressesTest {
 
     private List<String> zone = List.of(); // what the DNS has now; nothing is a failure

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -24,7 +23,6 @@ import proglog.security.TlsFiles;
 
 /// Callers of the gossip port that are no nodes of the cluster: each is refused, with one line in
 /// the log.
-@Tag("contract")
 final class StrangersTest {
 
     private final Path folder;

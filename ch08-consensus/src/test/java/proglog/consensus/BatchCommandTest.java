@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Batch;
 import proglog.Bytes;
@@ -16,7 +15,6 @@ import proglog.CorruptLogException;
 import proglog.ProducerSequence;
 
 /// The encoding of a batch.
-@Tag("task-8.1")
 final class BatchCommandTest {
 
     @Test

@@ -37,7 +37,6 @@ import proglog.grpc.LogService;
 import proglog.grpc.RemoteLog;
 
 /// Appends that a follower forwards to the leader. The node `a` is called, `b` leads.
-@Tag("contract")
 final class ForwardingTest {
 
     private static TestCertificates certificates;

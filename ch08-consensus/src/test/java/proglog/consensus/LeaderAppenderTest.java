@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
@@ -24,7 +23,6 @@ import proglog.consensus.records.RaftLogReader;
 import proglog.consensus.routing.Acknowledged;
 
 /// Which batches a leader proposes, and when it answers.
-@Tag("task-8.4")
 final class LeaderAppenderTest {
 
     private final SettableClock clock = new SettableClock();

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -32,7 +31,6 @@ import proglog.consensus.records.CopiedRecords;
 import proglog.consensus.records.RaftLogReader;
 
 /// Committed batches get the same offsets on every node.
-@Tag("task-8.2")
 final class LogStateMachineTest {
 
     @TempDir private Path folder;

@@ -18,7 +18,6 @@ import proglog.Background;
 @ParameterizedClass
 @EnumSource
 @Tag("cluster")
-@Tag("contract")
 final class LostDiskTest {
 
     private final EngineKind engine;

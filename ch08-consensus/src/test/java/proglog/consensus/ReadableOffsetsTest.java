@@ -9,12 +9,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 
 /// Readable records are applied, and on the disk.
-@Tag("task-8.3")
 final class ReadableOffsetsTest {
 
     private final AtomicLong stored = new AtomicLong();

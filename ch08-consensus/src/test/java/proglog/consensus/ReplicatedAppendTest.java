@@ -12,7 +12,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -26,7 +25,6 @@ import proglog.ProducerForgottenException;
 import proglog.Producers;
 
 /// Appends while the leader changes.
-@Tag("task-8.5")
 final class ReplicatedAppendTest {
 
     private static TestCertificates certificates;

@@ -33,7 +33,6 @@ import proglog.OffsetRange;
 @Tag("cluster")
 @ParameterizedClass
 @EnumSource(names = {"JRAFT", "COURSE"})
-@Tag("contract")
 class ReplicatedLogClusterTest {
 
     private static TestCertificates certificates;

@@ -15,7 +15,6 @@ import proglog.CommitLog;
 import proglog.CommitLogContract;
 
 /// A replicated log is a [proglog.CommitLog], on a single node and on a follower.
-@Tag("contract")
 @Timeout(120)
 @Tag("cluster")
 final class ReplicatedLogTest {

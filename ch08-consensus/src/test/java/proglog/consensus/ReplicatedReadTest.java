@@ -20,7 +20,6 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -36,7 +35,6 @@ import proglog.grpc.ServerInfo;
 import proglog.storage.SegmentInfo;
 
 /// Reads from a node that may lag.
-@Tag("contract")
 final class ReplicatedReadTest {
 
     private static final ClusterNode B = new ClusterNode("b", "b:1", "b:2");

@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
@@ -25,7 +24,6 @@ import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 
 /// Appends without waiting.
-@Tag("contract")
 final class ReplicatedSubmitTest {
 
     private static TestCertificates certificates;

@@ -17,7 +17,6 @@ import proglog.discovery.MembershipEvent.Joined;
 import proglog.discovery.MembershipEvent.Left;
 
 /// The leader keeps the voters in line with the membership.
-@Tag("contract")
 final class VotersTest {
 
     private static final ClusterNode A = new ClusterNode("a", "a:1", "a:2");

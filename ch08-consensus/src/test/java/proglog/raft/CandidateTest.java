@@ -10,14 +10,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A candidate wins with the votes of a majority, each counted once.
-@Tag("task-8b")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class CandidateTest {
 

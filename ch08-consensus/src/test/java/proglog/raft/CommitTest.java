@@ -12,7 +12,6 @@ import static proglog.raft.ServerStates.inTerm;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Bytes;
 
 /// A leader commits what a majority has on disk, up to an entry of its own term.
-@Tag("task-8e")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class CommitTest {
 

@@ -10,19 +10,16 @@ import static proglog.raft.ServerStates.far;
 import static proglog.raft.ServerStates.inTerm;
 import static proglog.raft.ServerStates.terms;
 import static proglog.raft.ServerStates.times;
-import static proglog.raft.ServerStates.untilBlank;
 
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A follower takes over the log of its leader.
-@Tag("task-8c")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class FollowerTest {
 
@@ -71,14 +68,13 @@ final class FollowerTest {
         List<LogEntry> entries = entries(index + 1, 4).subList(0, count);
         var request = new AppendEntries(4, "a", index, term, entries, index, CALL);
 
-        if (untilBlank("8d", () -> new Follower(state).accept(request))) {
+        new Follower(state).accept(request);
+
             assertThat(answerTo("a", state))
                     .as("b's log has the terms 1 2, and a sends %s; b's answer", what)
                     .usingRecursiveComparison()
-                    .ignoringFields("matchIndex") // LogRepairTest has it, with the next task
+                    .ignoringFields("matchIndex") // LogRepairTest has it
                     .isEqualTo(new AppendEntries.Reply(4, "b", false, 0, CALL));
-        }
-
         assertThat(terms(state.log()))
                 .as("b's log has the terms 1 2, and a sends %s; the terms afterwards", what)
                 .containsExactly(1L, 2L);

@@ -10,19 +10,16 @@ import static proglog.raft.ServerStates.entries;
 import static proglog.raft.ServerStates.far;
 import static proglog.raft.ServerStates.inTerm;
 import static proglog.raft.ServerStates.times;
-import static proglog.raft.ServerStates.untilBlank;
 
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A leader and a follower find the place where their logs part.
-@Tag("task-8d")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class LogRepairTest {
 
@@ -48,7 +45,6 @@ final class LogRepairTest {
 
     @Test
     @Order(3)
-    @Tag("task-8c")
     void aFollowerRefusesEntriesBehindAGapAndSaysWhereItsLogEnds() {
         ServerState follower = inTerm(2, 1);
 
@@ -61,7 +57,6 @@ final class LogRepairTest {
 
     @ParameterizedTest(name = "{0} entries")
     @Order(4)
-    @Tag("task-8c")
     @CsvSource({"1", "0"})
     void aFollowerRefusesEntriesBehindAnotherTermAndSkipsAllOfIt(int count) {
         ServerState follower = inTerm(4, 1, 2, 2, 2);
@@ -166,7 +161,7 @@ final class LogRepairTest {
     void takesItsOwnAnswerLikeThatOfAFollower() {
         var own = new AppendEntries.Reply(3, "b", true, 5, 0);
 
-        assertThatCode(() -> untilBlank("8e", () -> leader.receive(own)))
+        assertThatCode(() -> leader.receive(own))
                 .as(
                         "the leader b answers itself, and the maps have no numbers for it yet; read"
                                 + " them with matchIndex(server) and nextIndex(server)")
@@ -197,13 +192,13 @@ final class LogRepairTest {
         Leader late = new Leader(old);
         late.addFollower("a");
 
-        untilBlank("8e", () -> late.receive(reply(false, FAR + 100)));
+        late.receive(reply(false, FAR + 100));
         assertThat(nextIndex(late, old))
                 .as("a refuses, and may match up to index %s; its nextIndex. %s", FAR + 100, LARGE)
                 .isEqualTo(FAR + 101);
 
         for (long index : List.of(FAR + 200, FAR)) {
-            untilBlank("8e", () -> late.receive(reply(true, index)));
+            late.receive(reply(true, index));
         }
         assertThat(List.of(late.matchIndex("a"), nextIndex(late, old)))
                 .as(
@@ -218,7 +213,7 @@ final class LogRepairTest {
 
     private void answer(boolean success, long matchIndex) {
         var reply = new AppendEntries.Reply(3, "a", success, matchIndex, 1);
-        untilBlank("8e", () -> leader.receive(reply));
+        leader.receive(reply);
     }
 
     private long nextIndex() {

@@ -5,7 +5,6 @@ import static proglog.raft.ConnectedServers.command;
 
 import java.util.List;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Servers together do what a program relies on.
@@ -43,7 +42,6 @@ final class RaftTest {
     }
 
     @Test
-    @Tag("task-8e")
     void aServerAloneCommitsOnlyWhatIsStored() {
         PersistentState stored = PersistentState.initial(VoterSet.of("a"));
         Raft raft = new Raft("a", stored, RaftConfig.DEFAULT, new SplittableRandom(1), 0);

@@ -20,7 +20,6 @@ import proglog.Bytes;
 import proglog.raft.sim.Simulations;
 
 /// A server gives up what it was when it learns that others are further.
-@Tag("task-8f")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ServerRulesTest {
 
@@ -119,7 +118,7 @@ final class ServerRulesTest {
 
         state.timer().advanceTo(3 * LATE_MILLIS);
         var part = new InstallSnapshot(4, "a", 9, 4, ServerStates.VOTERS, 0, Bytes.EMPTY, false, 2);
-        ServerStates.untilBlank("8g", () -> rules.receive(part));
+        rules.receive(part);
         assertThat(state.timer().hasElapsed())
                 .as("b must call heardLeader with a part of a snapshot, too")
                 .isFalse();
@@ -280,11 +279,6 @@ final class ServerRulesTest {
     @Test
     @Order(16)
     @Timeout(120)
-    @Tag("task-8a")
-    @Tag("task-8b")
-    @Tag("task-8c")
-    @Tag("task-8d")
-    @Tag("task-8e")
     @Tag("seconds")
     @Tag("long")
     void everyPropertyHoldsWhenServersCrash() throws IOException {

@@ -90,18 +90,4 @@ final class ServerStates {
         }
         return messages.getFirst().message();
     }
-
-    /// Runs `call` to its end, or until it reaches a blank method of `task`, as those of later
-    /// stages are in a reader's project. Returns whether it came to its end.
-    static boolean untilBlank(String task, Runnable call) {
-        try {
-            call.run();
-            return true;
-        } catch (UnsupportedOperationException e) {
-            if (!String.valueOf(e.getMessage()).endsWith(" " + task)) {
-                throw e;
-            }
-            return false;
-        }
-    }
 }

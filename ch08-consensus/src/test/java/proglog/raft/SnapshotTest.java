@@ -21,7 +21,6 @@ import proglog.raft.sim.Simulations;
 
 /// A snapshot replaces entries, and a follower puts its parts together whatever the network does to
 /// them.
-@Tag("task-8g")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SnapshotTest {
 

@@ -10,7 +10,6 @@ import static proglog.raft.ServerStates.inTerm;
 
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import proglog.raft.wire.MessageBytes;
 
 /// A server gives one vote in a term, and only to a candidate whose log is up-to-date.
-@Tag("task-8a")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class VoteTest {
 

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,7 +25,6 @@ import proglog.grpc.RemoteLog;
 
 /// Resolver, balancer and picker in a gRPC channel. Each server has a log of its own, which shows
 /// which server took a call.
-@Tag("contract")
 final class BalancedChannelTest {
 
     private static final Bytes X = Bytes.utf8("x");

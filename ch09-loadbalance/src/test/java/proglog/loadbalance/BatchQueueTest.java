@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Batch;
 import proglog.Bytes;
@@ -18,8 +17,7 @@ import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
 import proglog.grpc.NotPermittedException;
 
-/// Task 9.4: [BatchQueue#ended]. Which batch is next, and which one a failure is about.
-@Tag("task-9.4")
+/// [BatchQueue#ended]. Which batch is next, and which one a failure is about.
 final class BatchQueueTest {
 
     private static final long MS = 1_000_000;

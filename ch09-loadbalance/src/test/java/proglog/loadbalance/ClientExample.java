@@ -7,7 +7,7 @@ import proglog.Bytes;
 import proglog.LogRecord;
 import proglog.security.MutualTls;
 
-/// The example in TASKS.md.
+/// A program that produces and consumes with the client, as an application would.
 final class ClientExample {
 
     private ClientExample() {}

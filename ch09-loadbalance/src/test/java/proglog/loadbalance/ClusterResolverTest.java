@@ -8,11 +8,8 @@ import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.LoggedLines;
 
-/// Task 9.2: [ClusterResolver#lost], the result while servers come and go.
-@Tag("task-9.2")
+/// [ClusterResolver#lost], the result while servers come and go.
 final class ClusterResolverTest {
-
-    private static final String SECTION = "see TASKS.md, Task 9.2";
 
     @Test
     void findsTheServersAndTheLeader() {
@@ -92,7 +89,7 @@ final class ClusterResolverTest {
 
             try (ScriptedServer again = ScriptedServer.start(a.port())) {
                 Background.until(() -> again.listeners() == 1);
-                assertThat(resolving.told()).as(SECTION).containsExactly(a.address() + "*");
+                assertThat(resolving.told()).containsExactly(a.address() + "*");
                 assertThat(logged.lines()).as("each is said once").hasSize(1);
                 again.say(2, again.follows());
                 awaitLast(resolving, a.address());
@@ -112,7 +109,6 @@ final class ClusterResolverTest {
         try (Resolving resolving = Resolving.start(a.address(), b.address())) {
             Background.until(() -> !resolving.told().isEmpty());
             assertThat(resolving.told().getFirst())
-                    .as(SECTION)
                     .startsWith(
                             "UNAVAILABLE: cannot get the cluster's members from %s, %s: "
                                     .formatted(a.address(), b.address()));
@@ -134,7 +130,7 @@ final class ClusterResolverTest {
             a.say(1, a.leads());
 
             awaitLast(resolving, a.address() + "*");
-            assertThat(resolving.told()).as(SECTION).hasSize(1);
+            assertThat(resolving.told()).hasSize(1);
         }
     }
 
@@ -201,7 +197,7 @@ final class ClusterResolverTest {
         try {
             Background.until(() -> resolving.last().equals(expected));
         } catch (AssertionError _) {
-            assertThat(resolving.last()).as(SECTION).isEqualTo(expected);
+            assertThat(resolving.last()).isEqualTo(expected);
         }
     }
 }

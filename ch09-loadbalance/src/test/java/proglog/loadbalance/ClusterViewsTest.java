@@ -3,21 +3,17 @@ package proglog.loadbalance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.grpc.ServerInfo;
 
-/// Task 9.1: [ClusterViews#best], the best of several answers.
-@Tag("task-9.1")
+/// [ClusterViews#best], the best of several answers.
 final class ClusterViewsTest {
-
-    private static final String SECTION = "see TASKS.md, Task 9.1";
 
     private final ClusterViews views = new ClusterViews();
 
     @Test
     void isEmptyAtFirst() {
-        assertThat(views.best()).as(SECTION).isEmpty();
+        assertThat(views.best()).isEmpty();
     }
 
     @Test
@@ -26,7 +22,7 @@ final class ClusterViewsTest {
 
         views.heard("a:1", view(4, "a")); // which was cut off, and missed the election
 
-        assertThat(best()).as(SECTION).isEqualTo(view(5, "b"));
+        assertThat(best()).isEqualTo(view(5, "b"));
     }
 
     @Test
@@ -36,7 +32,7 @@ final class ClusterViewsTest {
         views.heard(
                 "c:1", view(9, "nobody")); // which was cut off, and loses election after election
 
-        assertThat(best()).as(SECTION).isEqualTo(view(4, "a"));
+        assertThat(best()).isEqualTo(view(4, "a"));
     }
 
     @Test
@@ -45,11 +41,11 @@ final class ClusterViewsTest {
         ClusterMembers two = new ClusterMembers(4, three.servers().subList(0, 2));
         views.heard("b:1", three);
         views.heard("a:1", two);
-        assertThat(best()).as(SECTION).isEqualTo(two);
+        assertThat(best()).isEqualTo(two);
 
         views.heard("b:1", three);
 
-        assertThat(best()).as(SECTION).isEqualTo(three);
+        assertThat(best()).isEqualTo(three);
     }
 
     @Test
@@ -59,7 +55,7 @@ final class ClusterViewsTest {
 
         views.lost("a:1");
 
-        assertThat(best()).as(SECTION).isEqualTo(view(4, "nobody"));
+        assertThat(best()).isEqualTo(view(4, "nobody"));
         views.lost("b:1");
         assertThat(views.isEmpty()).isTrue();
     }

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Batch;
 import proglog.Bytes;
@@ -27,7 +26,6 @@ import proglog.grpc.StagedLog;
 
 /// A producer that the cluster has forgotten. It goes on with the values that cannot be stored, and
 /// fails the others.
-@Tag("contract")
 final class ForgottenProducerTest {
 
     private final CommitLog kept = new InMemoryLog();

@@ -25,7 +25,6 @@ import proglog.grpc.RemoteLog;
 
 /// A client of three nodes whose leader dies or hands over, with mutual TLS.
 @Tag("cluster")
-@Tag("contract")
 final class LeaderDeathTest {
 
     private static final int RECORDS = 150;

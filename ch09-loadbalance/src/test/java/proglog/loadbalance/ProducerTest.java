@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Bytes;
@@ -22,7 +21,6 @@ import proglog.OutcomeUnknownException;
 import proglog.grpc.StagedLog;
 
 /// Sending without waiting: each value is stored once and in order, or its future fails.
-@Tag("contract")
 final class ProducerTest {
 
     private static final ProducerConfig SMALL =

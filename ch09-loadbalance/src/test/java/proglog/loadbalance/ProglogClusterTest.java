@@ -29,7 +29,6 @@ import proglog.security.TlsFiles;
 
 /// When leaders die, a client only has to wait a little longer.
 @Tag("cluster")
-@Tag("contract")
 final class ProglogClusterTest {
 
     private static final Duration LONG = Duration.ofMinutes(2);

@@ -23,7 +23,6 @@ import proglog.grpc.LogReplacedException;
 import proglog.grpc.RemoteLog;
 
 /// A running client notices that the log at its address is another one.
-@Tag("contract")
 final class ReplacedLogTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

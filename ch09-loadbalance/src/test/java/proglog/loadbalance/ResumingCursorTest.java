@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Bytes;
@@ -21,8 +20,7 @@ import proglog.grpc.NotPermittedException;
 import proglog.grpc.RemoteLog;
 import proglog.grpc.StagedLog;
 
-/// Task 9.5: [ResumingCursor#next]. Reading goes on at another server, with the next record.
-@Tag("task-9.5")
+/// [ResumingCursor#next]. Reading goes on at another server, with the next record.
 final class ResumingCursorTest {
 
     private final SplittableRandom chance = new SplittableRandom(1);

@@ -15,7 +15,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +34,6 @@ import proglog.grpc.RemoteLog;
 import proglog.grpc.StagedLog;
 
 /// The client's log keeps the contract of every log, although every tenth answer is lost.
-@Tag("contract")
 @Timeout(120)
 final class RetryingLogTest implements CommitLogContract {
 

@@ -14,17 +14,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.grpc.ServerInfo;
 import proglog.v1.LogGrpc;
 
-/// Task 9.2: [RoleBalancer#acceptResolvedAddresses], a connection to each server.
-@Tag("task-9.2")
+/// [RoleBalancer#acceptResolvedAddresses], a connection to each server.
 final class RoleBalancerTest {
 
-    private static final String SECTION = "see TASKS.md, Task 9.2";
     private static final String A = "10.0.0.1:1";
     private static final String B = "10.0.0.2:1";
     private static final String C = "10.0.0.3:1";
@@ -45,22 +42,21 @@ final class RoleBalancerTest {
         resolve(A, A, B, C);
 
         assertThat(Stream.of(A, B, C).map(one -> helper.at(one).requests()))
-                .as(SECTION)
                 .containsOnly(1);
-        assertThat(helper.pick(APPEND)).as(SECTION).isEqualTo(PickResult.withNoResult());
+        assertThat(helper.pick(APPEND)).isEqualTo(PickResult.withNoResult());
     }
 
     @Test
     void usesWhatIsConnected() {
         resolve(A, A, B, C);
         become(B, READY);
-        assertThat(helper.picked(READ, 2)).as(SECTION).containsOnly(B);
-        assertThat(helper.pick(APPEND)).as(SECTION).isEqualTo(PickResult.withNoResult());
+        assertThat(helper.picked(READ, 2)).containsOnly(B);
+        assertThat(helper.pick(APPEND)).isEqualTo(PickResult.withNoResult());
         assertThat(helper.state()).isEqualTo(READY);
 
         become(A, READY);
 
-        assertThat(helper.picked(APPEND, 2)).as(SECTION).containsOnly(A);
+        assertThat(helper.picked(APPEND, 2)).containsOnly(A);
     }
 
     @Test
@@ -70,9 +66,9 @@ final class RoleBalancerTest {
 
         resolve(B, A, B, C);
 
-        assertThat(helper.picked(APPEND, 3)).as(SECTION).containsOnly(B);
-        assertThat(helper.picked(READ, 4)).as(SECTION).contains(A, C).doesNotContain(B);
-        assertThat(helper.made()).as(SECTION + ": connections stay").isEqualTo(3);
+        assertThat(helper.picked(APPEND, 3)).containsOnly(B);
+        assertThat(helper.picked(READ, 4)).contains(A, C).doesNotContain(B);
+        assertThat(helper.made()).as("connections stay").isEqualTo(3);
     }
 
     @Test
@@ -82,8 +78,8 @@ final class RoleBalancerTest {
 
         resolve("nobody", A, B);
 
-        assertThat(helper.pick(APPEND)).as(SECTION).isEqualTo(PickResult.withNoResult());
-        assertThat(helper.picked(READ, 4)).as(SECTION).contains(A, B);
+        assertThat(helper.pick(APPEND)).isEqualTo(PickResult.withNoResult());
+        assertThat(helper.picked(READ, 4)).contains(A, B);
     }
 
     @Test
@@ -93,8 +89,8 @@ final class RoleBalancerTest {
 
         resolve(A, A, C);
 
-        assertThat(helper.at(B).isShutdown()).as(SECTION).isTrue();
-        assertThat(helper.picked(READ, 3)).as(SECTION).containsOnly(C);
+        assertThat(helper.at(B).isShutdown()).isTrue();
+        assertThat(helper.picked(READ, 3)).containsOnly(C);
     }
 
     @Test

@@ -8,15 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.v1.LogGrpc;
 
-/// Task 9.1: [RolePicker#pickSubchannel], which connection takes a call.
-@Tag("task-9.1")
+/// [RolePicker#pickSubchannel], which connection takes a call.
 final class RolePickerTest {
 
-    private static final String SECTION = "see TASKS.md, Task 9.1";
     private static final Call APPEND = Call.of(LogGrpc.getProduceMethod());
     private static final Call READ = Call.of(LogGrpc.getConsumeMethod());
     private static final Call ASK = Call.of(LogGrpc.getGetServersMethod());
@@ -31,7 +28,7 @@ final class RolePickerTest {
     void appendsGoToTheLeader() {
         RolePicker picker = picker(Optional.of(leader), first, second);
 
-        assertThat(picked(picker, APPEND, 5)).as(SECTION).containsOnly(leader);
+        assertThat(picked(picker, APPEND, 5)).containsOnly(leader);
     }
 
     @Test
@@ -39,7 +36,6 @@ final class RolePickerTest {
         RolePicker picker = picker(Optional.of(leader), first, second);
 
         assertThat(picked(picker, READ, 5))
-                .as(SECTION)
                 .containsExactly(first, second, first, second, first);
     }
 
@@ -48,7 +44,6 @@ final class RolePickerTest {
         var _ = picked(picker(Optional.of(leader), first, second), READ, 3);
 
         assertThat(picked(picker(Optional.empty(), first, second), READ, 2))
-                .as(SECTION)
                 .containsExactly(second, first);
     }
 
@@ -57,20 +52,19 @@ final class RolePickerTest {
         turn.set(Integer.MAX_VALUE);
 
         assertThat(picked(picker(Optional.of(leader), first, second), READ, 3))
-                .as(SECTION)
                 .containsExactly(second, first, second);
     }
 
     @Test
     void readsGoToALeaderWithoutFollowers() {
-        assertThat(picked(picker(Optional.of(leader)), READ, 2)).as(SECTION).containsOnly(leader);
+        assertThat(picked(picker(Optional.of(leader)), READ, 2)).containsOnly(leader);
     }
 
     @Test
     void anAppendWaitsForALeader() {
         PickResult result = picker(Optional.empty(), first, second).pickSubchannel(APPEND);
 
-        assertThat(result).as(SECTION).isEqualTo(PickResult.withNoResult());
+        assertThat(result).isEqualTo(PickResult.withNoResult());
     }
 
     @Test
@@ -78,14 +72,13 @@ final class RolePickerTest {
         RolePicker picker = picker(Optional.empty());
 
         assertThat(Stream.of(APPEND, READ, ASK).map(picker::pickSubchannel))
-                .as(SECTION)
                 .containsOnly(PickResult.withNoResult());
     }
 
     @Test
     void otherCallsGoToAnyServer() {
-        assertThat(picked(picker(Optional.of(leader)), ASK, 1)).as(SECTION).contains(leader);
-        assertThat(picked(picker(Optional.empty(), first), ASK, 1)).as(SECTION).contains(first);
+        assertThat(picked(picker(Optional.of(leader)), ASK, 1)).contains(leader);
+        assertThat(picked(picker(Optional.empty(), first), ASK, 1)).contains(first);
     }
 
     private RolePicker picker(Optional<Subchannel> leads, Subchannel... follow) {

@@ -2,12 +2,10 @@ package proglog.loadbalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Task 9.1: [RoutingRule#of], which server takes a call.
-@Tag("task-9.1")
+/// [RoutingRule#of], which server takes a call.
 final class RoutingRuleTest {
 
     @ParameterizedTest
@@ -24,6 +22,6 @@ final class RoutingRuleTest {
         "grpc.health.v1.Health/Check, ANYONE"
     })
     void everyMethodHasItsServers(String method, RoutingRule expected) {
-        assertThat(RoutingRule.of(method)).as("see TASKS.md, Task 9.1").isEqualTo(expected);
+        assertThat(RoutingRule.of(method)).isEqualTo(expected);
     }
 }

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.cluster.v1.ClusterGrpc;
@@ -29,11 +28,9 @@ import proglog.consensus.ClusterNode;
 import proglog.consensus.ScriptedConsensus;
 import proglog.grpc.LogServer;
 
-/// Task 9.3: [ServersStream], the states that a client gets.
-@Tag("task-9.3")
+/// [ServersStream], the states that a client gets.
 final class ServersStreamTest {
 
-    private static final String SECTION = "see TASKS.md, Task 9.3";
     private static final ClusterNode A = new ClusterNode("a", "a:2", "a:1");
     private static final ClusterNode B = new ClusterNode("b", "b:2", "b:1");
 
@@ -67,7 +64,7 @@ final class ServersStreamTest {
         Heard heard = listen(Integer.MAX_VALUE);
 
         heard.await("3: a*");
-        assertThat(heard.said).as(SECTION).hasSize(1);
+        assertThat(heard.said).hasSize(1);
     }
 
     @Test
@@ -84,7 +81,7 @@ final class ServersStreamTest {
         var _ = consensus.removeVoter("b");
         heard.await("4: a");
 
-        assertThat(heard.said).as(SECTION).hasSize(5);
+        assertThat(heard.said).hasSize(5);
     }
 
     @Test
@@ -97,7 +94,7 @@ final class ServersStreamTest {
         consensus.follow(2, Optional.empty());
         heard.await("2: a");
 
-        assertThat(heard.said.stream().filter("1: a"::equals)).as(SECTION).hasSize(1);
+        assertThat(heard.said.stream().filter("1: a"::equals)).hasSize(1);
     }
 
     @Test
@@ -114,7 +111,7 @@ final class ServersStreamTest {
         heard.call.request(Integer.MAX_VALUE);
 
         Background.until(() -> heard.said.getLast().startsWith("1000: "));
-        assertThat(heard.said).as(SECTION).hasSizeLessThan(200);
+        assertThat(heard.said).hasSizeLessThan(200);
     }
 
     @Test
@@ -165,7 +162,7 @@ final class ServersStreamTest {
             try {
                 Background.until(() -> !said.isEmpty() && said.getLast().equals(last));
             } catch (AssertionError _) {
-                assertThat(said).as(SECTION).endsWith(last);
+                assertThat(said).endsWith(last);
             }
         }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,7 +12,6 @@ import proglog.consensus.ClusterNode;
 import proglog.discovery.MembershipConfig;
 
 /// The addresses that a node advertises.
-@Tag("task-10.1")
 final class AddressesTest {
 
     @Test

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Bytes;
@@ -19,7 +18,6 @@ import proglog.security.Authorizer;
 import proglog.security.Subject;
 
 /// Authorization on the admin port; `AdminPortTest` tests it with certificates.
-@Tag("task-10.2")
 final class AdminGateTest {
 
     private static final Authorizer NOBODY =

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Bytes;
@@ -35,7 +34,6 @@ import proglog.security.TlsFiles;
 
 /// The admin port over real connections that appear to come from another machine: in plaintext and
 /// over TLS, with and without certificates.
-@Tag("task-10.2")
 final class AdminPortTest {
 
     // Requests from this machine are always permitted, so they are made to look remote.

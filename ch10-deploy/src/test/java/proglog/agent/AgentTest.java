@@ -64,7 +64,6 @@ final class AgentTest {
     }
 
     @Test
-    @Tag("task-10.3")
     @Tag("seconds")
     void isNotReadyBeforeItStopsServing() throws Exception {
         agents.settings("a").put(Setting.DRAIN_DELAY, "3s");

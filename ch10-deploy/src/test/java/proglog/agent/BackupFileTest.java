@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,6 @@ final class BackupFileTest {
     @TempDir private Path folder;
 
     @Test
-    @Tag("task-10.4")
     void restoresTheSameFiles() throws IOException {
         Map<String, String> files = new HashMap<>();
 
@@ -44,7 +42,6 @@ final class BackupFileTest {
     }
 
     @Test
-    @Tag("task-10.4")
     void cutAfterAnyByteItIsRefused() throws IOException {
         byte[] whole = Files.readAllBytes(write());
         Path file = folder.resolve("cut");
@@ -57,7 +54,6 @@ final class BackupFileTest {
     }
 
     @Test
-    @Tag("task-10.4")
     void withAnyByteChangedOrOneMoreItIsRefused() throws IOException {
         byte[] whole = Files.readAllBytes(write());
         Path file = folder.resolve("changed");
@@ -73,7 +69,6 @@ final class BackupFileTest {
     }
 
     @Test
-    @Tag("task-10.4")
     void rejectsAnotherVersion() throws IOException {
         byte[] newer = Files.readAllBytes(write());
         newer[7] = 2;

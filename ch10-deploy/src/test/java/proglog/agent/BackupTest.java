@@ -29,7 +29,6 @@ import proglog.ProducerSequence;
 import proglog.consensus.jraft.NodeFiles;
 
 /// Backs up a running cluster and restores it.
-@Tag("contract")
 final class BackupTest {
 
     private static final int RECORDS = 200;

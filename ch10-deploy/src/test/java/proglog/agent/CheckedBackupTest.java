@@ -28,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Unzipped;
@@ -40,7 +39,6 @@ import proglog.agent.v1.FileBegins;
 
 /// A backup is checked as it is written, also if the node checks nothing. The files are those that
 /// a node of commit 9ac89fc7 sent under load: their store has a hole after the snapshot's entry.
-@Tag("contract")
 final class CheckedBackupTest {
 
     private static final String STORE = "00000000000000000001.store";

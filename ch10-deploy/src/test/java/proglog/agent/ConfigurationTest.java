@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +35,6 @@ final class ConfigurationTest {
     }
 
     @Test
-    @Tag("task-10.1")
     void aFlagGoesBeforeTheEnvironmentAndThatBeforeTheFile() throws IOException {
         Path file = file("rpc-port: 1001\nraft-port: 1002\ngossip-port: 1003\n");
         flags.put(Setting.CONFIG_FILE, file.toString());

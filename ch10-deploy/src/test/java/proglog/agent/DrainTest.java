@@ -19,7 +19,6 @@ import proglog.LogUnavailableException;
 final class DrainTest {
 
     @Test
-    @Tag("task-10.3")
     @Tag("seconds")
     void theLeaderHandsOverBeforeItStops(@TempDir Path folder) throws IOException {
         try (TestAgents agents = TestAgents.in(folder)) {
@@ -45,7 +44,6 @@ final class DrainTest {
     }
 
     @Test
-    @Tag("task-10.3")
     void aStreamEndsAndSaysWhy(@TempDir Path folder) throws IOException {
         try (TestAgents agents = TestAgents.in(folder)) {
             Agent agent = agents.start("a");

@@ -3,12 +3,10 @@ package proglog.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.v1.Server;
 
 /// When a local cluster counts as up.
-@Tag("task-10.3")
 final class ClusterProbeTest {
 
     private static final Server SELF = server("node-0", "127.0.0.1:8400", false);

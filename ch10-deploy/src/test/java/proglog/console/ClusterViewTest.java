@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.InMemoryLog;
 import proglog.SettableClock;
@@ -50,7 +49,6 @@ final class ClusterViewTest {
     }
 
     @Test
-    @Tag("task-10.3")
     void combinesThePeersStatusAndFindsTheLeader() throws InterruptedException {
         responses.put("b", Statuses.leader("b", 2, Map.of("a", 0L, "c", 7L)));
         responses.put("c", Statuses.follower("c", 2, 3));
@@ -66,7 +64,6 @@ final class ClusterViewTest {
     }
 
     @Test
-    @Tag("task-10.3")
     void keepsTheLastStatusOfAFailedNode() throws InterruptedException {
         NodeStatus last = Statuses.follower("c", 1, 4);
         responses.put("c", last);
@@ -80,7 +77,6 @@ final class ClusterViewTest {
     }
 
     @Test
-    @Tag("task-10.3")
     void prefersTheLeaderWithTheHigherTerm() throws InterruptedException {
         responses.put("b", Statuses.leader("b", 2, Map.of()));
         responses.put("c", Statuses.leader("c", 3, Map.of()));
@@ -90,7 +86,6 @@ final class ClusterViewTest {
     }
 
     @Test
-    @Tag("task-10.3")
     void hasNoLeaderUntilANodeReportsToLead() throws InterruptedException {
         assertThat(view.now().leader()).isEmpty();
     }

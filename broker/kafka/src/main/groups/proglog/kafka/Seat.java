@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import proglog.named.v1.Member;
 
 /// A member of a [ConsumerGroup], with the protocols that it offers and the responses for which it
-/// waits: Kafka's `ClassicGroupMember`. Solutions of task 10.9 use this name. Not thread-safe.
+/// waits: Kafka's `ClassicGroupMember`. Not thread-safe.
 final class Seat {
 
     /// About how much memory a member takes without its subscriptions.

@@ -12,13 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.kafka.ConsumerGroup.State;
 import proglog.named.v1.Generation;
 import proglog.named.v1.Member;
 
-@Tag("task-10.9")
 final class ConsumerGroupTest {
 
     private static final int SESSION = 10_000;

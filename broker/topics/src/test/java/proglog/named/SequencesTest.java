@@ -18,7 +18,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
@@ -27,7 +26,6 @@ import proglog.Producers;
 import proglog.named.v1.LogState;
 import proglog.named.v1.Recovery;
 
-@Tag("task-10.8")
 final class SequencesTest {
 
     private static final long CREATED = 1000;

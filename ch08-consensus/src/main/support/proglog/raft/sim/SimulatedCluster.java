@@ -14,7 +14,7 @@ import proglog.raft.RaftCore;
 final class SimulatedCluster {
 
     private static final String RAFT =
-            "proglog\\.raft\\.(?!ServerEffects|RaftDriver)[^.]+|mylog\\..+"; // the reader's classes
+            "proglog\\.raft\\.(?!ServerEffects|RaftDriver)[^.]+|mylog\\..+"; // the Raft under test
 
     private final Map<String, SimulatedServer> servers = new LinkedHashMap<>();
 

@@ -60,7 +60,7 @@ final class Simulation {
                                 .orElse(failure));
     }
 
-    // A run begins with a snapshot only if it takes snapshots anyway: stage 8f cannot install one.
+    // A run begins with a snapshot only if it takes snapshots anyway.
     private static List<Origin> origins(Subject subject, long seed) {
         if (seed >= Setup.FIRST_WIDE_SEED) {
             boolean hasSnapshots = new Simulation(subject, seed).has(Trouble.SNAPSHOT);

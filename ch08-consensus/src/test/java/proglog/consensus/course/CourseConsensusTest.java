@@ -23,7 +23,6 @@ import proglog.consensus.ResizingContract;
 import proglog.consensus.TestCluster;
 
 /// The course's own Raft does what every engine must.
-@Tag("contract")
 @Timeout(120)
 @Tag("cluster")
 @Tag("long")

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 
-/// The runs that check a reader's Raft. A mistake is thrown as a story. Holds no state.
+/// The runs that check `Raft`. A mistake is thrown as a story. Holds no state.
 public final class Simulations {
 
-    /// A reader's checks choose from the seeds below this.
+    /// The tests of Raft's rules choose from the seeds below this.
     static final int SEEDS = 1000;
 
     private static final Path PAGE = Path.of("target/raft-story.html");

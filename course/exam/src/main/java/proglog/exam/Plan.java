@@ -30,7 +30,6 @@ record Plan(
 
     private static final String MAIN = "mylog.node.Main";
     private static final String SECURE_MAIN = "proglog.course.node.SecureMember";
-    private static final String OWN_RAFT = "-Dproglog.course.road=second";
 
     /// Reads the file that the workbook's `ExamCommand` has written.
     static Plan read(Path file) throws IOException {
@@ -39,17 +38,17 @@ record Plan(
             plan.load(text);
         }
         boolean isSecure = Boolean.parseBoolean(get(plan, "secure"));
-        Entrant model = answer(Scorecard.MODEL, get(plan, "model"), OWN_RAFT, isSecure);
+        Entrant model = answer(Scorecard.MODEL, get(plan, "model"), isSecure);
         Stream<Entrant> second =
                 Stream.ofNullable(plan.getProperty("second"))
-                        .map(classPath -> answer("second answer", classPath, OWN_RAFT, isSecure));
+                        .map(classPath -> answer("second answer", classPath, isSecure));
         Entrant production =
                 ProductionNode.entrant(
                         paths(System.getProperty("java.class.path")), Path.of(get(plan, "acl")));
         return new Plan(
                 Path.of(get(plan, "folder")),
                 Path.of(get(plan, "flags")),
-                answer("yours", get(plan, "reader"), get(plan, "road"), isSecure),
+                answer("yours", get(plan, "reader"), isSecure),
                 model,
                 Stream.concat(Stream.concat(Stream.of(model), second), Stream.of(production))
                         .toList(),
@@ -62,10 +61,10 @@ record Plan(
         return Objects.requireNonNull(plan.getProperty(key), key);
     }
 
-    private static Entrant answer(String name, String classPath, String road, boolean isSecure) {
+    private static Entrant answer(String name, String classPath, boolean isSecure) {
         return new Entrant(
                 name,
-                new NodeProgram(isSecure ? SECURE_MAIN : MAIN, paths(classPath), List.of(road)),
+                new NodeProgram(isSecure ? SECURE_MAIN : MAIN, paths(classPath), List.of()),
                 isSecure);
     }
 

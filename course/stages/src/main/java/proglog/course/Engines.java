@@ -64,8 +64,8 @@ public final class Engines {
     /// Starts a node that listens for the others at the Raft address of `config.self()`. Closing
     /// the result stops the node.
     ///
-    /// @param kind `COURSE` runs the reader's Raft, of either road; `JRAFT` runs SOFAJRaft. A
-    ///   node's directory belongs to the engine that made it
+    /// @param kind `COURSE` runs the reader's Raft; `JRAFT` runs SOFAJRaft. A node's directory
+    ///   belongs to the engine that made it
     /// @param certs a folder of `./proglog certs` or [#certificates], the same for all nodes
     public static <R> Consensus<R> start(
             EngineKind kind, ConsensusConfig config, Path certs, StateMachine<R> machine)

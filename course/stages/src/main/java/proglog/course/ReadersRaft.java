@@ -6,22 +6,22 @@ import proglog.raft.RaftCore;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftServer;
 
-/// Finds the reader's Raft. It looks for the one from an empty class by its name, so that no node
-/// or test of the reader has to change.
+/// Finds the reader's Raft. It looks for the class by its name, because the course is compiled
+/// without it.
 public final class ReadersRaft {
 
-    private static final String NAME = "mylog.raft.MyRaft";
+    /// The full name of its class.
+    public static final String NAME = "mylog.raft.MyRaft";
 
     private ReadersRaft() {}
 
-    /// The Raft of the reader's road.
+    /// The Raft of the reader's project.
     ///
     /// @param readers any object of a class that the reader wrote
     public static RaftCore.Factory beside(Object readers) {
         ClassLoader loader = readers.getClass().getClassLoader();
-        return Workspace.isOnSecondRoad()
-                ? RaftDriver.of((start, host) -> construct(loader, start, host))
-                : Raft::new;
+        return  RaftDriver.of((start, host) -> construct(loader, start, host))
+                ;
     }
 
     static RaftServer construct(ClassLoader loader, RaftServer.Start start, RaftServer.Host host) {

@@ -39,39 +39,6 @@ public final class Workspace {
         return entries.stream().filter(Files::exists).distinct().toList();
     }
 
-    /// Whether the reader's Raft is the one written from an empty class, as `./learn` has told this
-    /// process. A program passes the system property `proglog.course.road` on to its own processes.
-    /// Maven and IDEs do not set it; there guided Raft counts if the project has it, and it is
-    /// complete.
-    public static boolean isOnSecondRoad() {
-        return switch (System.getProperty("proglog.course.road", "")) {
-            case "first" -> false;
-            case "second" -> true;
-            default -> !GuidedRaft.IS_WRITTEN;
-        };
-    }
-
-    private static final class GuidedRaft {
-
-        static final boolean IS_WRITTEN = !isTheLibrarys() && playsItsLastScene();
-
-        // For Maven and IDEs the course is one jar, which has a complete Raft of the same name.
-        private static boolean isTheLibrarys() {
-            return Raft.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .equals(Workspace.class.getProtectionDomain().getCodeSource());
-        }
-
-        private static boolean playsItsLastScene() {
-            try {
-                return !Scenes.of("8g").isEmpty();
-            } catch (RuntimeException _) { // a blank method throws
-                return false;
-            }
-        }
-    }
-
     /// Ends the check as not run, unless this machine has what the check needs.
     ///
     /// @param variable `REQUIRE_DOCKER` or `REQUIRE_CONTEXT`; if it is `true`, the check fails

@@ -30,13 +30,7 @@ record AnswerCommand(Project project, PrintStream out) {
     private int show(Stage stage) {
         Answers answers = project.answers();
         Chapter chapter = stage.chapter();
-        if (stage.task().isPresent()) {
-            for (Part part : chapter.exercise(stage.task().get()).parts()) {
-                out.printf("==== %s%n", part.file().name());
-                part.file().lines(part.method()).forEach(out::println);
-            }
-        } else {
-            ProjectFiles answer = answers.of(stage);
+        ProjectFiles answer = answers.of(stage);
             List<Stage> earlier =
                     chapter.stages().stream()
                             .takeWhile(other ->
@@ -51,7 +45,6 @@ record AnswerCommand(Project project, PrintStream out) {
                         }
                     });
             out.printf("these files are in %s%n", project.root().relativize(answers.folder(stage)));
-        }
         out.printf("./learn solution %s --take puts it into your project%n", stage.shortName());
         return 0;
     }
@@ -63,17 +56,9 @@ record AnswerCommand(Project project, PrintStream out) {
         ProjectFiles answered =
                 Answers.withoutAnEarlyPod(project.answers().with(own, stages))
                         .with(borrowed(own, stages));
-        for (Stage stage : stages) {
-            if (stage.task().isPresent()) {
-                Exercise exercise = stage.chapter().exercise(stage.task().get());
-                answered = answered.with(solved(exercise, answered));
-            }
-        }
         Optional<Path> kept = project.replace(own.unlike(answered), answered.unlike(own));
         Route route = project.route();
-        // A part of guided Raft may still fail by a mistake in another part.
         withEarlier(stages)
-                .filter(stage -> stage.task().isEmpty() || stages.size() > 1)
                 .forEach(stage ->
                         route.rememberChecked(
                                 stage,
@@ -92,7 +77,7 @@ record AnswerCommand(Project project, PrintStream out) {
         Answers answers = project.answers();
         List<Stage> owners =
                 project.stages().stream()
-                        .filter(stage -> stage.writes().isEmpty() && !stage.isOfGuidedRaft())
+                        .filter(stage -> stage.writes().isEmpty())
                         .toList();
         List<Chapter> replaced =
                 taken.stream().filter(owners::contains).map(Stage::chapter).toList();
@@ -119,18 +104,5 @@ record AnswerCommand(Project project, PrintStream out) {
                 .flatMap(stage ->
                         Stream.concat(stage.earlierInItsFiles().stream(), Stream.of(stage)))
                 .distinct();
-    }
-
-    // Only the methods of this task: the reader's others stay.
-    private static ProjectFiles solved(Exercise exercise, ProjectFiles files) {
-        ProjectFiles solved = ProjectFiles.NONE;
-        for (Source reference : exercise.files()) {
-            String name = ProjectFiles.JAVA + reference.name();
-            String text = files.texts().getOrDefault(name, Blank.starter(reference));
-            Source own = Source.parse(reference.name(), text);
-            Map<Method, String> bodies = SolutionCommand.solutions(exercise, reference, own);
-            solved = solved.with(name, new BodyInserter(own, reference).with(bodies));
-        }
-        return solved;
     }
 }

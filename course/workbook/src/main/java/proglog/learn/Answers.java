@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
 ///
 /// A chapter's folder `answer` has its package as it is after the last stage, and `stages/3b` has
 /// the files that an earlier stage adds or changes. Their subfolder `files`, like the starter's,
-/// has what lands in the project under the same path. The starters and answers of Raft are made
-/// from its tasks.
+/// has what lands in the project under the same path.
 record Answers(Course course) {
 
     private static final Set<String> GIVEN = Set.of("Main.java", "package-info.java");
@@ -56,55 +55,13 @@ record Answers(Course course) {
 
     /// The starters and tests of all stages.
     ProjectFiles starter() {
-        ProjectFiles starter =
-                ProjectFiles.read(starterFolder().resolve("src"), "src/")
-                        .with(ProjectFiles.readAll(starterFolder().resolve(FILES), ""));
-        for (Chapter chapter : course.chapters()) {
-            List<Stage> stages = chapter.stages();
-            starter = starter.with(raft(chapter, stages)).with(raftTests(chapter, stages));
-        }
-        return starter;
+        return ProjectFiles.read(starterFolder().resolve("src"), "src/")
+                .with(ProjectFiles.readAll(starterFolder().resolve(FILES), ""));
     }
 
-    // The test of a stage of Raft is the class that has its task's tag, under the stage's name.
-    private static ProjectFiles raftTests(Chapter chapter, List<Stage> stages) {
-        String folder = ProjectFiles.TESTS + "proglog/raft/";
-        ProjectFiles all = ProjectFiles.read(chapter.folder().resolve(folder), folder);
-        ProjectFiles tests = all.named(name -> !name.matches(".*(Test|package-info).java"));
-        for (Stage stage : stages) {
-            for (String text : all.texts().values()) {
-                if (stage.task()
-                        .filter(task -> text.contains("\n@Tag(\"" + task.tag() + "\")"))
-                        .isPresent()) {
-                    String renamed =
-                            text.replaceFirst("class \\w+Test", "class " + stage.test())
-                                    .replaceFirst(
-                                            "\n@Tag", "\n/// Stage " + stage.shortName() + ".$0");
-                    tests = tests.with(folder + stage.test() + ".java", renamed);
-                }
-            }
-        }
-        return tests;
-    }
-
-    /// The files of the chapter's Raft, with the tasks of these stages blank.
-    ProjectFiles raft(Chapter chapter, List<Stage> blank) {
-        if (chapter.stages().stream().allMatch(stage -> stage.task().isEmpty())) {
-            return ProjectFiles.NONE;
-        }
-        Set<TaskId> tasks =
-                blank.stream().flatMap(stage -> stage.task().stream()).collect(Collectors.toSet());
-        ProjectFiles files = ProjectFiles.NONE;
-        for (Source file : chapter.references()) {
-            Map<Method, String> bodies =
-                    file.tasks().stream()
-                            .filter(method -> tasks.contains(method.task().orElseThrow()))
-                            .collect(
-                                    Collectors.toMap(
-                                            method -> method, method -> Blank.body(file, method)));
-            files = files.with(JAVA + file.name(), file.with(bodies));
-        }
-        return files.below(ProjectFiles.RAFT);
+    /// The starters that the stages of `chapter` are written in.
+    ProjectFiles blank(Chapter chapter) {
+        return starter().named(isWrittenInAny(chapter.stages()));
     }
 
     /// The folder of the chapter's package in a project: `src/main/java/mylog/storage/`.
@@ -123,9 +80,6 @@ record Answers(Course course) {
 
     /// The files and folders of a project that `stage` is written in.
     List<String> places(Stage stage) {
-        if (stage.task().isPresent()) {
-            return List.of(ProjectFiles.RAFT);
-        }
         String folder = packageFolder(stage.chapter());
         return stage.writes().isEmpty()
                 ? List.of(folder)
@@ -146,7 +100,7 @@ record Answers(Course course) {
     /// Whether a file of a project, by its name, is one that `stage` is written in.
     Predicate<String> isWrittenIn(Stage stage) {
         Predicate<String> isInPlace = isIn(places(stage));
-        if (stage.task().isPresent() || !stage.writes().isEmpty()) {
+        if (!stage.writes().isEmpty()) {
             return isInPlace;
         }
         boolean hasProto = hasProto(stage.chapter());
@@ -263,7 +217,7 @@ record Answers(Course course) {
                 .with(some);
     }
 
-    /// `files` with the answers of these stages in their places, but for those of the given Raft.
+    /// `files` with the answers of these stages in their places.
     ProjectFiles with(ProjectFiles files, List<Stage> stages) {
         ProjectFiles answered = files;
         for (int i = 0; i < stages.size(); i++) {
@@ -273,9 +227,8 @@ record Answers(Course course) {
                             .skip(i + 1L)
                             .anyMatch(later ->
                                     later.chapter().equals(stage.chapter())
-                                            && later.task().isEmpty()
                                             && later.writes().equals(stage.writes()));
-            if (stage.task().isEmpty() && !isReplacedLater) {
+            if (!isReplacedLater) {
                 answered = answered.replacing(isWrittenIn(stage), of(stage));
             }
         }
@@ -295,14 +248,16 @@ record Answers(Course course) {
 
     /// The full name of the test class of `stage`.
     String test(Stage stage) {
-        if (stage.task().isPresent()) {
-            return "proglog.raft." + stage.test();
-        }
         Path tests = starterFolder().resolve(ProjectFiles.TESTS);
         return Chapter.javaFiles(tests).stream()
                 .filter(file -> file.endsWith(stage.test() + ".java"))
                 .map(file -> Chapter.name(tests, file).replace(".java", "").replace('/', '.'))
                 .findFirst()
                 .orElseThrow(() -> new StuckException("the starter has no " + stage.test()));
+    }
+
+    /// The folder of that test class in a project: `src/test/java/mylog/storage/`.
+    String testFolder(Stage stage) {
+        return ProjectFiles.TESTS + test(stage).replaceFirst("\\w+$", "").replace('.', '/');
     }
 }

@@ -26,7 +26,7 @@ final class Compilation implements AutoCloseable {
 
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     private final List<String> options =
-            new ArrayList<>(List.of("-proc:none", "-nowarn", "-parameters"));
+            new ArrayList<>(List.of("-proc:none", "-nowarn", "-parameters", "-g"));
     private final StandardJavaFileManager files;
 
     private Compilation(ClassPath classPath) throws IOException {
@@ -64,11 +64,6 @@ final class Compilation implements AutoCloseable {
     /// Compiles `texts`, by their names below a source folder, into `classes`; the first thing that
     /// is wrong with them, if any.
     Optional<CompileError> compile(Map<String, String> texts, Path classes) {
-        return compile(texts, classes, "-g");
-    }
-
-    /// The same with what `debug`, an option of the compiler, has the classes say of their sources.
-    Optional<CompileError> compile(Map<String, String> texts, Path classes, String debug) {
         DiagnosticCollector<JavaFileObject> said = new DiagnosticCollector<>();
         try {
             files.setLocationFromPaths(
@@ -85,7 +80,7 @@ final class Compilation implements AutoCloseable {
                                 Writer.nullWriter(),
                                 files,
                                 said,
-                                Stream.concat(options.stream(), Stream.of(debug)).toList(),
+                                options,
                                 null,
                                 sources)
                         .call();

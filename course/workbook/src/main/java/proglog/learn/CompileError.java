@@ -11,7 +11,7 @@ record CompileError(String file, long line, String message) {
     }
 
     /// The first two lines of the message, which say what is missing and what it is called.
-    String reason() {
+    private String reason() {
         String said = String.join(", ", message.lines().map(String::strip).limit(2).toList());
         return said.replaceAll(": +", ": ");
     }

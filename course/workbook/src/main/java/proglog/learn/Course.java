@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /// The project's folder, and where a reader writes. Immutable.
 ///
 /// @param root the project
-/// @param home where the chapters' folders `mine` and what `./learn` remembers are: the project,
-///   unless a test says otherwise
+/// @param home where the reader's project and what `./learn` remembers are: `root`, unless
+///   a test says otherwise
 record Course(Path root, Path home) {
 
     /// Commands take this number for the part after the exam, as for a chapter.
@@ -27,14 +27,14 @@ record Course(Path root, Path home) {
     /// The chapters in order, and then the last part.
     List<Chapter> chapters() {
         Chapter last =
-                new Chapter(LAST_PART, root, root.resolve(LAST_LESSON), home.resolve(LAST_LESSON));
+                new Chapter(LAST_PART, root, root.resolve(LAST_LESSON));
         return Stream.concat(
                         modules().stream(),
                         Stream.of(last).filter(one -> Files.exists(one.folder())))
                 .toList();
     }
 
-    /// The chapters that have a reference, in order.
+    /// The chapters that are Maven modules, in order.
     List<Chapter> modules() {
         try (Stream<Path> folders = Files.list(root)) {
             return folders.filter(folder -> Files.exists(folder.resolve("pom.xml")))
@@ -57,7 +57,7 @@ record Course(Path root, Path home) {
         return form.matches()
                 ? Optional.of(
                         new Chapter(
-                                Integer.parseInt(form.group(1)), root, folder, home.resolve(name)))
+                                Integer.parseInt(form.group(1)), root, folder))
                 : Optional.empty();
     }
 
@@ -71,17 +71,6 @@ record Course(Path root, Path home) {
         return found.orElseThrow(() ->
                 new StuckException(
                         "there is no chapter '%s'; there are %s".formatted(called, numbers())));
-    }
-
-    /// The task that a reader calls `3.2`.
-    Exercise exercise(String called) {
-        TaskId task =
-                TaskId.parse(called)
-                        .orElseThrow(() ->
-                                new StuckException(
-                                        "'%s' is not a task; tasks have names such as 3.2"
-                                                .formatted(called)));
-        return chapter(String.valueOf(task.chapter())).exercise(task);
     }
 
     private String numbers() {

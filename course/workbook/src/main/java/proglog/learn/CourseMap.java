@@ -86,11 +86,6 @@ record CourseMap(List<Stage> stages, Map<String, Place> places) {
         return on(MAIN).stream().filter(stage -> !stage.chapter().followsTheExam()).toList();
     }
 
-    /// The stages of Raft from an empty class, without its side trips.
-    List<Stage> ownRaft() {
-        return on(MAIN).stream().filter(Stage::isOfOwnRaft).toList();
-    }
-
     List<String> sideTrips() {
         return places.values().stream()
                 .map(Place::way)

@@ -23,20 +23,11 @@ record DoctorCommand(Course course, PrintStream out) {
         ports();
         docker();
         if (isFit) {
-            buildWhatComesFirst();
+            CourseLibrary.build(course.root(), out);
             out.println("  ok   Maven has built the course here");
         }
         out.println(isFit ? "ready: ./learn new" : "not ready yet");
         return isFit ? 0 : 1;
-    }
-
-    private void buildWhatComesFirst() {
-        Chapter first = course.chapters().getFirst();
-        if (first.stages().isEmpty()) {
-            new Build(course.root(), out).ensure(first);
-        } else {
-            CourseLibrary.build(course.root(), out);
-        }
     }
 
     private void ports() {

@@ -63,7 +63,7 @@ record ExamCommand(Project project, PrintStream out) {
         }
         if (arguments.equals(List.of("--rungs"))) {
             requireNode(isSecure);
-            int exitCode = countRungs(readers(), project.route().flag(), isSecure);
+            int exitCode = countRungs(readers(), isSecure);
             nameChangedChapters();
             return exitCode;
         }
@@ -135,7 +135,6 @@ record ExamCommand(Project project, PrintStream out) {
         plan.setProperty("folder", folder.toString());
         plan.setProperty("flags", flags().toString());
         plan.setProperty("acl", project.root().resolve("broker/topics/acl").toString());
-        plan.setProperty("road", project.route().flag());
         plan.setProperty("reader", readers.toString());
         plan.setProperty("secure", String.valueOf(isSecure));
         plan.setProperty("model", compiled(answers().model()).toString());
@@ -159,22 +158,19 @@ record ExamCommand(Project project, PrintStream out) {
         boolean hasEnded = exitCode == 0 || exitCode == INCOMPLETE; // and not by Ctrl-C
         if (hasEnded && Boolean.parseBoolean(plan.getProperty("scored"))) {
             out.println();
-            var _ = countRungs(readers, project.route().flag(), isSecure);
+            var _ = countRungs(readers, isSecure);
         }
         nameChangedChapters();
         return 0;
     }
 
     /// Prints the rungs of the node in `program`, and returns 0 if it has any counts.
-    ///
-    /// @param road the JVM flag that names its Raft
-    int countRungs(ClassPath program, String road, boolean isSecure) {
+    int countRungs(ClassPath program, boolean isSecure) {
         List<String> words =
                 new ArrayList<>(
                         List.of(
                                 "@" + flags(),
                                 "-XX:TieredStopAtLevel=1",
-                                road,
                                 "proglog.course.exam.Main"));
         if (isSecure) {
             words.add(Folders.emptied(project.scratch().resolve("exam-certs")).toString());

@@ -5,15 +5,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// What the tests of one task or stage say about the reader's code, in words. Immutable.
+/// What the tests of one stage say about the reader's code, in words. Immutable.
 ///
 /// @param outcome of its tests, and maybe of others
-record Findings(Assignment assignment, TestProcess.Outcome outcome) {
+record Findings(Stage stage, TestProcess.Outcome outcome) {
 
     private static final int MOST_LINES = 8;
 
     private List<Result> results() {
-        return outcome.results().stream().filter(assignment::isTestedBy).toList();
+        return outcome.results().stream().filter(stage::isTestedBy).toList();
     }
 
     // First of all what can be said in the fewest words: that a method is not written. Then a
@@ -34,13 +34,13 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
                 .isPresent();
     }
 
-    /// Whether the first failure is a method that the starter leaves blank for `stage`.
-    boolean isStoppedByTheBlankOf(Stage stage) {
+    /// Whether the first failure is a method that the starter leaves blank for `other`.
+    boolean isStoppedByTheBlankOf(Stage other) {
         return failed().stream()
                 .limit(1)
                 .filter(this::isBlank)
                 .flatMap(result -> result.failure().stream())
-                .anyMatch(failure -> failure.message().equals(stage.name()));
+                .anyMatch(failure -> failure.message().equals(other.name()));
     }
 
     private static boolean isStory(Result result) {
@@ -49,7 +49,7 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
 
     private List<Note> notes() {
         return outcome.notes().stream()
-                .filter(note -> assignment.isTestedBy(note.about()))
+                .filter(note -> stage.isTestedBy(note.about()))
                 .toList();
     }
 
@@ -66,7 +66,7 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
                 notes().stream()
                         .anyMatch(
                                 note -> results().isEmpty() || note.kind() == Note.Kind.UNCHECKED);
-        if (assignment instanceof Stage && lacksACheck) {
+        if (lacksACheck) {
             return Route.State.UNCHECKED;
         }
         return results().isEmpty() ? Route.State.OPEN : Route.State.GREEN;
@@ -89,36 +89,14 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
         return results().size() == 1 ? "its one test" : "all %s tests".formatted(results().size());
     }
 
-    /// In one line.
-    String summary() {
-        if (isGreen()) {
-            return "green   " + count();
-        }
-        return failed().stream()
-                .findFirst()
-                .map(first -> "FAILED  %s%s".formatted(first.sentence(), others()))
-                .orElse("FAILED  the tests did not finish");
-    }
-
-    private String others() {
-        int more = failed().size() - 1;
-        return more == 0 ? "" : " (and %s more)".formatted(more);
-    }
-
-    /// The first failure, where to read again, and what to do next.
-    List<String> explanation() {
-        List<String> lines = new ArrayList<>(firstFailure());
-        lines.addAll(help(assignment));
-        return lines;
-    }
-
-    static List<String> help(Assignment assignment) {
+    /// Where to read again, and how to get a hint.
+    static List<String> help(Stage stage) {
         return List.of(
-                "read again: " + assignment.section().in(assignment.chapter()),
-                "stuck? ./learn hint " + assignment.shortName());
+                "read again: " + stage.section().in(stage.chapter()),
+                "stuck? ./learn hint " + stage.shortName());
     }
 
-    /// The first failure, and how many there are.
+    /// The first failure in words.
     List<String> firstFailure() {
         List<String> lines = new ArrayList<>();
         if (outcome.hung().isPresent()) {
@@ -129,7 +107,7 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
                                     test.substring(
                                             test.lastIndexOf('.', test.lastIndexOf('.') - 1) + 1)));
         } else if (failed().isEmpty()) {
-            lines.add("FAILED  no test was found; is the reference built?");
+            lines.add("FAILED  no test was found; is the test class of the stage in the project?");
         } else {
             Result first = failed().getFirst();
             lines.add("FAILED  " + first.sentence() + which(first));
@@ -140,10 +118,8 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
                             .anyMatch(Result.Failure::isTimeout);
             if (isCutOff) {
                 lines.add("a test ran out of time, so those after it were not run");
-            } else if (assignment instanceof Exercise) { // a stage ends at its first failure
-                lines.add(fails(failed().size(), results().size()));
             }
-            if (first.failure().filter(Result.Failure::isStory).isPresent()) {
+if (first.failure().filter(Result.Failure::isStory).isPresent()) {
                 failed().stream() // one of them may be plainer than a long story
                         .skip(1)
                         .limit(MOST_LINES)
@@ -151,13 +127,6 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
             }
         }
         return lines;
-    }
-
-    static String fails(int failed, int all) {
-        if (all == 1) {
-            return "its one test fails";
-        }
-        return "%s of %s tests %s".formatted(failed, all, failed == 1 ? "fails" : "fail");
     }
 
     // One case of several.
@@ -176,7 +145,7 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
         }
         if (failure.isStory()) {
             lines.addAll(failure.message().lines().toList());
-            own.filter(_ -> assignment instanceof Stage)
+            own
                     .ifPresent(at -> lines.add("thrown from your " + at));
             return lines;
         }
@@ -205,7 +174,7 @@ record Findings(Assignment assignment, TestProcess.Outcome outcome) {
 
     private Optional<String> place(Result.Failure failure) {
         return failure.frames().stream()
-                .filter(assignment::isReaders)
+                .filter(stage::isReaders)
                 .map(frame -> "%s:%s".formatted(frame.file(), frame.line()))
                 .findFirst();
     }

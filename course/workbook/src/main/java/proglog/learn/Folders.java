@@ -9,18 +9,22 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import proglog.launcher.HeldFiles;
 
-/// Folders that hold nothing but what was made here.
+/// The file operations of `./learn`.
 final class Folders {
 
     private static final Duration KEPT = Duration.ofHours(12);
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
 
     private Folders() {}
 
-    /// Deletes what such a folder holds, and makes it if it is not there.
+    /// Empties a folder that holds only what `./learn` has made, and makes it if it is not there.
     static Path emptied(Path folder) {
         try {
             if (Files.isDirectory(folder)) {
@@ -109,19 +113,32 @@ final class Folders {
         }
     }
 
-    /// A file in `one` that is not the same in `other`, if any.
-    static Optional<Path> difference(Path one, Path other) {
-        try (Stream<Path> files = Files.walk(one)) {
-            for (Path file : (Iterable<Path>) files.filter(Files::isRegularFile)::iterator) {
-                Path name = one.relativize(file);
-                Path same = other.resolve(name);
-                if (!Files.exists(same) || Files.mismatch(file, same) >= 0) {
-                    return Optional.of(name);
-                }
+    /// Writes `file` so that it is never half there. A link is followed, and a file keeps its owner
+    /// and mode.
+    static void write(Path file, String text) throws IOException {
+        boolean exists = Files.exists(file);
+        Path target = exists ? file.toRealPath() : file;
+        Files.createDirectories(target.getParent());
+        Path draft = target.resolveSibling(".learn-%s.draft".formatted(UUID.randomUUID()));
+        try {
+            if (exists) {
+                Files.copy(target, draft, StandardCopyOption.COPY_ATTRIBUTES);
             }
-            return Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            Files.writeString(draft, text);
+            HeldFiles.rename(draft, target);
+        } finally {
+            Files.deleteIfExists(draft);
         }
+    }
+
+    /// A new folder in `folder`, named after the time.
+    static Path fresh(Path folder, InstantSource clock) throws IOException {
+        String stamp = STAMP.format(clock.instant().atZone(ZoneId.systemDefault()));
+        Files.createDirectories(folder);
+        Path free = folder.resolve(stamp);
+        for (int i = 2; Files.exists(free); i++) {
+            free = folder.resolve("%s-%s".formatted(stamp, i));
+        }
+        return Files.createDirectory(free);
     }
 }

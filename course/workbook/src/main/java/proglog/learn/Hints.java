@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/// The hints of one task, from its file: a heading `## 1` before the first, and so on. Immutable.
+/// The hints of one stage, from its file: a heading `## 1` before the first, and so on. Immutable.
 record Hints(List<String> hints) {
 
-    /// How many each task has.
+    /// How many each stage has.
     static final int EACH = 3;
 
     static Hints of(Path file) {

@@ -37,7 +37,7 @@ public final class Main {
             Your own project, in stages with names such as list, index and elections
               new [directory]        create the project for your road, by default in my-proglog
               update                 add the stages that are newer than your project; your files stay
-              start compaction       go to a stage or a side trip, and add its files to your project
+              start compaction       go to a stage, a side trip or a chapter (3), and add its files
               check [index]          test your next stages, one stage (index) or one chapter (3)
               check index --debug    test after a debugger attaches on port 5005 (PROGLOG_DEBUG_PORT)
               run 3 [arguments]      run your code of a chapter (3) or a stage (elections)
@@ -47,34 +47,21 @@ public final class Main {
               exam [--quick]         test your cluster under load and faults, and score it; see --help
               cluster [command]      run Proglog on your Raft: up (default), status, kill 1, down, ...
 
-            The code in the name of a stage's test works like its name: 3f for Stage3fTest.
-            Nothing that you wrote is deleted: replaced files are saved in .learn/backups.
-            ./learn help tasks lists further exercises, in the production code.
-            """;
-
-    private static final String TASKS_USAGE =
-            """
-            Tasks in the production code, called 3.1, 3.2, ... See each chapter's tasks/TASKS.md.
-
-              start 3              write the starters of chapter 3 into ch03-storage/mine
-              check 3.2            test your code of one task (3.2) or one chapter (3)
-              hint 3.2 [n]         show the next hint, or hint number n
-              solution 3.2         show the reference's method beside yours; --take copies it
-              reset 3.2            restore the starter of one task, and back up your code
-              update 3             rewrite your files with today's code around your methods
-              carry 8              run chapter 8's tests on your chapters 1 to 8
-              break 3              plant a bug for you to find; `break 3 over` removes the bug
-              cluster [command]    run Proglog on your classes: up (default), status, kill 1, down, ...
+            A bug to find, in a copy of the model answer
+              break 3                plant a bug in a chapter (3) or a stage (index)
+              break 3 check          show what goes wrong, or that you have fixed it; takes --debug
+              break 3 over           reveal the bug, and end the exercise
 
             For authors (course/workbook/README.md)
-              prove [3]            verify that starters fail, answers pass and mistakes are caught;
-                                   it takes chapters, stages, tasks and names of mistakes
-              prove --answers 3    verify only that the right answers of the stages pass
-              mutate [3 [names]]   run mutation tests of the stages' checks on the model answer
+              prove [--answers] [3]  verify that starters fail, answers pass and mistakes are caught
+              mutate [3 [names]]     run mutation tests of the stages' checks on the model answer
+
+            The code in the name of a stage's test works like its name: 3f for Stage3fTest.
+            Nothing that you wrote is deleted: replaced files are saved in .learn/backups.
             """;
 
     private static final Set<String> TAKE_A_STAGE =
-            Set.of("check", "run", "start", "hint", "solution", "reset", "prove");
+            Set.of("check", "run", "start", "hint", "solution", "break", "prove");
     private static final Set<String> MOVE_THE_READER =
             Set.of(
                     "new",
@@ -82,9 +69,7 @@ public final class Main {
                     "road",
                     "start",
                     "check",
-                    "carry",
                     "solution",
-                    "reset",
                     "break");
 
     private final Course course;
@@ -128,7 +113,7 @@ public final class Main {
         String command = args.isEmpty() ? "" : args.getFirst();
         List<String> rest = new ArrayList<>(args.subList(Math.min(1, args.size()), args.size()));
         boolean isDebugged =
-                (command.equals("check") || command.equals("carry")) && rest.remove("--debug");
+                (command.equals("check") || command.equals("break")) && rest.remove("--debug");
         List<String> words = withCodes(command, rest);
         if (!MOVE_THE_READER.contains(command)) {
             return run(command, words, isDebugged);
@@ -157,7 +142,7 @@ public final class Main {
         List<String> later = coded.subList(1, coded.size());
         return Stream.concat(
                         Stream.of(coded.getFirst()),
-                        (command.equals("solution") && !coded.getFirst().contains(".")
+                        (command.equals("solution")
                                         ? withCodes(command, later)
                                         : later)
                                 .stream())
@@ -167,28 +152,20 @@ public final class Main {
     private int run(String command, List<String> rest, boolean isDebugged) {
         requireNoMore(command, rest);
         return switch (command) {
-            case "" ->
-                    isOnStages()
-                            ? new StageProgress(project(), out).next()
-                            : new ProgressCommand(workbook, out).next();
-            case "new" -> new NewCommand(workbook, out).run(rest.stream().findFirst());
+            case "" -> new StageProgress(project(), out).next();
+case "new" -> new NewCommand(workbook, out).run(rest.stream().findFirst());
             case "run" -> run(first(rest), rest.subList(1, rest.size()));
-            case "help", "--help", "-h" -> usage(rest);
+            case "help", "--help", "-h" -> usage();
             case "doctor" -> new DoctorCommand(course, out).run();
-            case "start" ->
-                    isStage(rest)
-                            ? new StageProgress(project(), out).start(stage(rest))
-                            : new StartChapterCommand(workbook, out).run(chapter(rest));
-            case "check" -> check(rest, isDebugged);
-            case "carry" -> new CheckCommand(workbook, isDebugged, out).carry(chapter(rest));
+            case "start" -> new StageProgress(project(), out).start(stagesOf(first(rest)).getFirst());
+case "check" -> check(rest, isDebugged);
             case "hint" -> hint(rest);
             case "solution" -> solution(rest);
-            case "reset" -> new StartChapterCommand(workbook, out).reset(exercise(rest));
-            case "update" -> update(rest);
-            case "status" -> status();
-            case "road" -> new StageProgress(project(), out).road(rest.stream().findFirst());
-            case "break" -> new BreakCommand(workbook, out).run(chapter(rest), option(rest));
-            case "cluster" -> new ClusterCommand(workbook, out).run(rest);
+            case "update" -> update();
+case "status" -> new StageProgress(project(), out).status();
+case "road" -> new StageProgress(project(), out).road(rest.stream().findFirst());
+            case "break" -> new BreakCommand(project(), isDebugged, out).run(stagesOf(first(rest)), option(rest));
+            case "cluster" -> new ClusterCommand(project(), out).run(rest);
             case "exam" -> new ExamCommand(project(), out).run(rest);
             case "mutate" -> new MutateCommand(course, out).run(rest);
             case "prove" -> new ProveCommand(course, out).run(rest);
@@ -200,24 +177,20 @@ public final class Main {
 
     private int run(String program, List<String> arguments) {
         RunCommand command = new RunCommand(project().required(), out);
-        return Stage.ID.matcher(program).matches()
+        return isStage(program)
                 ? command.run(Stage.called(course, program), arguments)
                 : command.run(course.chapter(program), arguments);
     }
 
-    // `check 3.1 3.2` must not say green after one of the two.
+    // `check file index` must not say green after one of the two.
     private static void requireNoMore(String command, List<String> rest) {
         int most =
                 switch (command) {
-                    case "doctor", "status" -> 0;
-                    case "new", "road", "start", "check", "carry", "reset", "update" -> 1;
+                    case "doctor", "status", "update" -> 0;
+                    case "new", "road", "start", "check" -> 1;
                     case "hint", "break" -> 2;
                     default -> rest.size();
                 };
-        requireAtMost(most, command, rest);
-    }
-
-    private static void requireAtMost(int most, String command, List<String> rest) {
         if (rest.size() > most) {
             throw new StuckException(
                     "'%s' is an unexpected argument for %s; ./learn help says what follows the command"
@@ -230,26 +203,23 @@ public final class Main {
         if (rest.isEmpty() || (rest.size() == 1 && rest.getFirst().matches("\\d"))) {
             return command.run(next(), rest.stream().findFirst());
         }
-        return command.run(isStage(rest) ? stage(rest) : exercise(rest), option(rest));
+        return command.run(Stage.called(course, first(rest)), option(rest));
     }
 
-    private Assignment next() {
-        Optional<? extends Assignment> next =
-                isOnStages() ? project().route().road().next() : workbook.next();
-        return next.orElseThrow(
-                () -> new StuckException("nothing is left to do; name a stage or a task"));
+    private Stage next() {
+        return project().route().road().next()
+                .orElseThrow(() -> new StuckException("nothing is left to do; name a stage"));
     }
 
-    private int update(List<String> rest) {
-        if (!rest.isEmpty() || !isOnStages()) {
-            return new UpdateCommand(workbook, out).run(chapter(rest));
-        }
+    
+
+private int update() {
         project().required();
         return new NewCommand(workbook, out).run(Optional.empty());
     }
 
-    private int usage(List<String> rest) {
-        out.print(rest.contains("tasks") ? TASKS_USAGE : USAGE);
+    private int usage() {
+        out.print(USAGE);
         return 0;
     }
 
@@ -257,40 +227,17 @@ public final class Main {
         return Project.of(workbook);
     }
 
-    // A reader who has begun with tasks and has no project goes on with tasks.
-    private boolean isOnStages() {
-        return !project().stages().isEmpty()
-                && (project().exists() || course.chapters().stream().noneMatch(this::hasTasks));
-    }
-
-    private boolean hasTasks(Chapter chapter) {
-        return !workbook.desk(chapter).files().isEmpty();
-    }
-
-    private int status() {
-        if (!isOnStages() || course.chapters().stream().anyMatch(this::hasTasks)) {
-            new ProgressCommand(workbook, out).run();
-        }
-        return isOnStages() ? new StageProgress(project(), out).status() : 0;
-    }
-
+    // A wrong name is reported before a missing project.
     private int check(List<String> rest, boolean isDebugged) {
-        CheckCommand tasks = new CheckCommand(workbook, isDebugged, out);
-        if (rest.isEmpty() && isOnStages()) {
+        if (rest.isEmpty()) {
             return stages(isDebugged).open();
         }
-        if (isStage(rest)) {
-            return stages(isDebugged).run(stage(rest));
+        if (isStage(rest.getFirst())) {
+            Stage stage = Stage.called(course, rest.getFirst());
+            return stages(isDebugged).run(stage);
         }
-        if (isTask(rest)) {
-            return tasks.task(exercise(rest));
-        }
-        Chapter chapter = chapter(rest);
-        if (!isOnStages() || chapter.stages().isEmpty()) {
-            return tasks.chapter(chapter);
-        }
-        int ofStages = stages(isDebugged).run(chapter);
-        return hasTasks(chapter) ? Math.max(ofStages, tasks.chapter(chapter)) : ofStages;
+        Chapter chapter = course.chapter(rest.getFirst());
+        return stages(isDebugged).run(chapter);
     }
 
     private StageCheckCommand stages(boolean isDebugged) {
@@ -302,9 +249,8 @@ public final class Main {
             return solution(List.of(next().id()));
         }
         List<String> names = rest.stream().filter(word -> !word.equals("--take")).toList();
-        if (isTask(names) || project().stages().isEmpty()) {
-            requireAtMost(2, "solution", rest);
-            return new SolutionCommand(workbook, out).run(exercise(rest), option(rest));
+        if (names.isEmpty()) {
+            throw new StuckException("--take needs a stage or a chapter: ./learn solution index --take");
         }
         List<Stage> named = names.stream().flatMap(name -> stagesCalled(name).stream()).toList();
         List<Stage> stages = project().stages().stream().filter(named::contains).toList();
@@ -317,50 +263,27 @@ public final class Main {
             throw new StuckException(
                     "'%s' is not a valid option; the only option is --take".formatted(name));
         }
-        if (isStage(List.of(name))) {
-            return List.of(stage(List.of(name)));
-        }
         if (name.equals("all")) {
             return project().stages();
         }
-        return project().route().road().of(course.chapter(name));
+        return stagesOf(name);
     }
 
-    // Raft can be written in the project or in ch08-consensus/mine. Either name means the place
-    // that the reader has; if the reader has both, 8a is the project's and 8.7 the other.
-    private boolean isStage(List<String> rest) {
-        String name = first(rest);
-        if (TaskId.parse(name).filter(TaskId::isStage).isEmpty()) {
-            return Stage.ID.matcher(name).matches();
-        }
-        boolean isInMine = hasTasks(course.chapter(name.substring(0, 1)));
-        return name.contains(".")
-                ? project().exists() && !isInMine
-                : project().exists() || !isInMine;
+    // One stage, or those of a chapter that count on the reader's road.
+    private List<Stage> stagesOf(String name) {
+        return isStage(name)
+                ? List.of(Stage.called(course, name))
+                : project().route().road().of(course.chapter(name));
     }
 
-    private boolean isTask(List<String> rest) {
-        return !isStage(rest)
-                && (first(rest).contains(".") || TaskId.parse(first(rest)).isPresent());
-    }
-
-    private Stage stage(List<String> rest) {
-        return Stage.called(
-                course, TaskId.parse(first(rest)).map(TaskId::toString).orElse(first(rest)));
-    }
-
-    private Chapter chapter(List<String> rest) {
-        return course.chapter(first(rest));
-    }
-
-    private Exercise exercise(List<String> rest) {
-        return course.exercise(first(rest));
+    private static boolean isStage(String name) {
+        return Stage.ID.matcher(name).matches();
     }
 
     private static String first(List<String> rest) {
         if (rest.isEmpty()) {
             throw new StuckException(
-                    "name a chapter, stage or task; ./learn help says what follows the command");
+                    "name a chapter or a stage; ./learn help says what follows the command");
         }
         return rest.getFirst();
     }

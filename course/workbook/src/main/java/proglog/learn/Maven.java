@@ -45,7 +45,7 @@ record Maven(Path root, PrintStream out) {
         String ours = Chapter.read(root.resolve("pom.xml"));
         Path pom = folder.resolve("pom.xml");
         try {
-            Desk.write(
+            Folders.write(
                     pom,
                     """
                     <project>

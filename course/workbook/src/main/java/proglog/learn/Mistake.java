@@ -60,6 +60,20 @@ record Mistake(String name, String text) {
         return RULE.matcher(text).results().map(rule -> rule.group(1)).toList();
     }
 
+    /// What it changes: the name of each file, the right lines after `-`, and the wrong ones after
+    /// `+`.
+    List<String> diff() {
+        return CHANGE.matcher(text)
+                .results()
+                .flatMap(change ->
+                        change.group(1) != null
+                                ? Stream.of("==== " + change.group(1))
+                                : Stream.concat(
+                                        change.group(2).lines().map(line -> "- " + line),
+                                        change.group(3).lines().map(line -> "+ " + line)))
+                .toList();
+    }
+
     /// `answer` with this mistake in it.
     ProjectFiles in(ProjectFiles answer) {
         ProjectFiles changed = answer;

@@ -92,7 +92,7 @@ record MutateCommand(Course course, PrintStream out) {
         Answers answers = new Answers(course);
         List<String> packages = targets.stream().map(MutateCommand::packageOf).toList();
         return chapter.stages().stream()
-                .filter(stage -> stage.task().isEmpty() && !stage.needsMore())
+                .filter(stage -> !stage.needsMore())
                 .filter(stage -> packages.contains(packageOf(answers.test(stage))))
                 .toList();
     }

@@ -3,8 +3,8 @@ package proglog.learn;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Offers the Raft that a reader wrote from an empty class to the production server, whose engine
-/// `course` looks for a provider of `RaftCore.Factory`.
+/// Offers the reader's Raft to the production server, whose engine `course` looks for a provider of
+/// `RaftCore.Factory`.
 final class OwnRaftProvider {
 
     private static final String PROVIDER =

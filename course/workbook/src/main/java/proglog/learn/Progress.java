@@ -58,7 +58,7 @@ final class Progress {
         StringWriter text = new StringWriter();
         try {
             all.store(text, null);
-            Desk.write(file, text.toString());
+            Folders.write(file, text.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

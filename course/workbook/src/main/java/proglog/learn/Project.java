@@ -1,10 +1,12 @@
 package proglog.learn;
 
+import java.io.Console;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import proglog.launcher.HeldFiles;
@@ -14,6 +16,8 @@ record Project(Workbook workbook, Path folder) {
 
     /// The key under which the project's folder is remembered, if it is not the usual one.
     static final String PLACE = "project";
+
+    private static final Duration PATIENCE = Duration.ofMinutes(30);
 
     /// Where the project is, or would be.
     static Project of(Workbook workbook) {
@@ -77,8 +81,10 @@ record Project(Workbook workbook, Path folder) {
         return stages().stream().filter(stage -> !tests.contains(stage.test() + ".java")).toList();
     }
 
-    /// The course's library, built if it is stale, with what the reader has added to the POM.
+    /// The course's library, built if it is stale, with what the reader has added to the POM. Files
+    /// that no longer compile on it are set aside first.
     CourseLibrary library(PrintStream out) {
+        new ProjectUpdate(this, out).setGuidedRaftAside();
         CourseLibrary library = CourseLibrary.copied(root(), out);
         boolean hasMore =
                 Module.read(folder, "").dependencies().size() > 1
@@ -113,6 +119,19 @@ record Project(Workbook workbook, Path folder) {
         }
     }
 
+    /// Runs `trial` in the project's folder, and shows on a terminal how far it has come.
+    ///
+    /// @param isDebugged whether the tests wait for a debugger
+    TestProcess.Outcome test(
+            Trial trial, CourseLibrary library, ClassPath classes, boolean isDebugged, PrintStream out) {
+        TestProcess tests = TestProcess.ofStages(library, folder, classes, scratch().resolve("run"), PATIENCE);
+        boolean isTerminal =
+                Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+        try (var ticker = new CheckTicker(out, isTerminal)) {
+            return (isDebugged ? tests.debugged(out) : tests).run(List.of(trial), ticker);
+        }
+    }
+
     /// The folder for what `./learn` makes of the project.
     Path scratch() {
         return folder.resolve("target/learn");
@@ -125,7 +144,7 @@ record Project(Workbook workbook, Path folder) {
         }
         try {
             Path kept =
-                    Desk.fresh(
+                    Folders.fresh(
                             workbook.course().memory().resolve("backups/project"),
                             workbook.clock());
             for (String name : replaced.texts().keySet()) {

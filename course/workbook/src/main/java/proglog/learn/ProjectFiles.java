@@ -26,7 +26,6 @@ record ProjectFiles(NavigableMap<String, String> texts) {
     static final String TESTS = "src/test/java/";
     static final String PROTO = "src/main/proto/";
     static final String RESOURCES = "src/main/resources/";
-    static final String RAFT = JAVA + "proglog/raft/";
 
     static final ProjectFiles NONE = new ProjectFiles(new TreeMap<>());
 
@@ -76,15 +75,14 @@ record ProjectFiles(NavigableMap<String, String> texts) {
 
     // In a Dockerfile and in YAML, a comment begins with `#`.
     private static String code(String text) {
-        String rest = text.replaceAll("(?m)^#.*", "");
-        return Tokens.normalized(rest, 0, rest.length());
+        return Tokens.normalized(text.replaceAll("(?m)^#.*", ""));
     }
 
     /// Writes the files below `folder`, and returns that.
     Path writeTo(Path folder) {
         try {
             for (Map.Entry<String, String> file : texts.entrySet()) {
-                Desk.write(folder.resolve(file.getKey()), file.getValue());
+                Folders.write(folder.resolve(file.getKey()), file.getValue());
             }
             return folder;
         } catch (IOException e) {

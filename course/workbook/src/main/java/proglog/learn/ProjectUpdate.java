@@ -66,6 +66,25 @@ record ProjectUpdate(Project project, PrintStream out) {
             green.forEach(stage -> after.remember(stage, Route.State.GREEN));
             report(added, newer);
             addFlags();
+            setGuidedRaftAside();
+        }
+    }
+
+    /// Moves the classes and tests of guided Raft to the backups. Releases up to 6a2e5a0e put them
+    /// into projects. They import an annotation that is gone, so Maven could not compile a project
+    /// that has them.
+    void setGuidedRaftAside() {
+        try (Turn _ = Turn.take(project.scratch(), "update", out)) {
+            ProjectFiles raft =
+                    project.files().named(name -> name.matches("src/(main|test)/java/proglog/raft/.*"));
+            if (!raft.having("import proglog.Task;").texts().isEmpty()) {
+                Path kept = project.replace(raft, ProjectFiles.NONE).orElseThrow();
+                out.printf(
+                        "the course has no guided Raft any more; its files are saved in %s%n"
+                                + "  if you wrote Raft there, write the stages of chapter 8 now, or"
+                                + " run ./learn solution send-snapshots --take%n",
+                        project.shown(kept));
+            }
         }
     }
 
@@ -171,7 +190,7 @@ record ProjectUpdate(Project project, PrintStream out) {
         try {
             String text = Files.readString(pom);
             if (text.contains(EARLIER_FLAGS)) {
-                Desk.write(pom, text.replace(EARLIER_FLAGS, flags));
+                Folders.write(pom, text.replace(EARLIER_FLAGS, flags));
                 out.println("  added the flags that Atomix needs to the argLine of pom.xml");
             }
         } catch (IOException e) {

@@ -32,26 +32,20 @@ record ProofPlan(
                 others.add(one);
             }
         }
-        others.stream()
-                .collect(Collectors.partitioningBy(one -> one.stage().isOfGuidedRaft()))
-                .values()
-                .forEach(some -> problems.addAll(run(some, PATIENCE)));
-        return problems.stream().distinct().toList();
+        problems.addAll(run(others, PATIENCE));
+return problems.stream().distinct().toList();
     }
 
-    // A variant of guided Raft needs the chapter's classes loaded anew, which the runner does for
-    // the chapter that it runs in.
     private List<String> run(List<Expectation> some, Duration patience) {
         if (some.isEmpty()) {
             return List.of();
         }
         Stage first = some.getFirst().stage();
-        Path chapter = first.chapter().folder();
-        Path notes = chapter.resolve(StageProof.TARGET, "run-" + first.id());
+        Path notes = first.chapter().folder().resolve(StageProof.TARGET, "run-" + first.id());
         TestProcess.Outcome outcome =
                 TestProcess.ofStages(
                                 library,
-                                first.isOfGuidedRaft() ? chapter : notes,
+                                notes,
                                 below,
                                 notes,
                                 patience)

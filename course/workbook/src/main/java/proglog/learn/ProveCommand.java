@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/// `./learn prove 3`: that stages and tasks can be trusted. For their authors.
+/// `./learn prove 3`: that stages can be trusted. For their authors.
 ///
 /// This thread compiles one stage after the other. Each stage's trials then run in a JVM of their
 /// own, so that the threads which a mistake leaves behind slow no other stage. A stage's verdict is
@@ -23,8 +23,6 @@ final class ProveCommand {
     private final List<Stage> stages = new ArrayList<>();
     private final List<Stage> stalls = new ArrayList<>();
     private final List<String> mistakes = new ArrayList<>();
-    private final List<Exercise> tasks = new ArrayList<>();
-    private final List<Chapter> chapters = new ArrayList<>();
     private final List<CompletableFuture<Boolean>> verdicts = new ArrayList<>();
 
     ProveCommand(Course course, PrintStream out) {
@@ -32,37 +30,19 @@ final class ProveCommand {
         this.out = out;
     }
 
-    /// Proves the chapters, stages, mistakes and tasks that `words` name, or else everything.
+    /// Proves the chapters, stages and mistakes that `words` name, or else everything.
     int run(List<String> words) {
         boolean onlyAnswers = words.contains(ONLY_ANSWERS);
         List<String> names = words.stream().filter(word -> !word.equals(ONLY_ANSWERS)).toList();
         names.forEach(this::select);
         if (names.isEmpty()) {
-            chapters.addAll(course.chapters());
-        }
-        chapters.forEach(chapter -> stages.addAll(chapter.stages()));
-        chapters.removeIf(chapter -> onlyAnswers || chapter.exercises().isEmpty());
-        // No build may change the classes under a trial.
-        chapters.forEach(new Build(course.root(), out)::ensure);
-        tasks.forEach(task -> new Build(course.root(), out).ensure(task.chapter()));
-        for (Exercise task : tasks) {
-            List<String> problems = Proof.of(course.root(), task.chapter(), task.task()::equals);
-            verdicts.add(CompletableFuture.completedFuture(report(task.name() + ":", problems)));
-        }
-        try (ExecutorService jvms =
+            stages.addAll(course.stages());
+}
+try (ExecutorService jvms =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             course.chapters().forEach(chapter -> proveStages(chapter, onlyAnswers, jvms));
-            for (Chapter chapter : chapters.stream().distinct().toList()) {
-                String title =
-                        "%s: %s tasks, %s mutants,"
-                                .formatted(
-                                        chapter.name(),
-                                        chapter.exercises().size(),
-                                        Mutant.of(chapter).size());
-                submit(title, () -> Proof.of(course.root(), chapter.number()), jvms);
             }
-        }
-        long proven = verdicts.stream().filter(CompletableFuture::join).count();
+long proven = verdicts.stream().filter(CompletableFuture::join).count();
         if (verdicts.size() > 1) {
             out.printf("%s of %s are proven%n", proven, verdicts.size());
         }
@@ -80,12 +60,10 @@ final class ProveCommand {
                     .noneMatch(one -> one.name().equals(mistake))) {
                 throw new StuckException("%s has no mistake %s".formatted(Mistake.FOLDER, name));
             }
-        } else if (name.contains(".")) {
-            tasks.add(course.exercise(name));
         } else if (Stage.ID.matcher(name).matches() || StageNames.isName(name)) {
             stages.add(Stage.called(course, name));
         } else {
-            chapters.add(course.chapter(name));
+            stages.addAll(course.chapter(name).stages());
         }
     }
 

@@ -31,7 +31,7 @@ record Result(
 
         /// Whether a method of the starter is as it was.
         boolean isUnwritten() {
-            return message.contains(TaskId.TODO) || UNWRITTEN.matcher(type + ": " + message).find();
+            return UNWRITTEN.matcher(type + ": " + message).find();
         }
 
         /// Whether the message is a text to be read as a whole.

@@ -44,12 +44,10 @@ record Road(Route route, Progress progress) {
             return;
         }
         progress.put(CHOSEN, FULL);
-        boolean isOwn = route.hasChosenOwnRaft();
         List<Stage> open =
                 route.map().stages().stream()
                         .filter(stage -> route.isOpen(stage) && !route.isMissing(stage))
                         .filter(stage -> !stage.id().equals(EARLIER_OPTIONAL))
-                        .filter(stage -> !(isOwn ? stage.isOfGuidedRaft() : stage.isOfOwnRaft()))
                         .toList();
         Stream.concat(
                         open.stream().filter(stage -> stage.chapter().number() >= chapter.get()),
@@ -62,11 +60,6 @@ record Road(Route route, Progress progress) {
     }
 
     boolean has(Stage stage) {
-        if (stage.isOfRaft()) {
-            return route.usesOwnRaft()
-                    ? route.map().ownRaft().contains(stage)
-                    : stage.isOfGuidedRaft();
-        }
         String way = route.map().place(stage).way();
         return way.equals(MAIN) || way.equals(name());
     }
@@ -90,19 +83,13 @@ record Road(Route route, Progress progress) {
                 .toList();
     }
 
-    /// Notes that the reader has chosen `stage`, and with it the Raft that it may be a part of.
-    void goTo(Stage stage) {
-        route.chooseRaft(stage);
-        stopAt(stage);
-    }
-
     /// Remembers the result of a check, and moves the reader to `stage` if they are at work on it.
     void noteCheck(Stage stage, Route.State result) {
         boolean isWritten = route.isOpen(stage) && result == Route.State.GREEN;
         boolean isMoved = isWritten || (isReached(stage) && result != Route.State.GREEN);
         route.rememberChecked(stage, result);
         if (isMoved) {
-            stopAt(stage);
+            goTo(stage);
         }
     }
 
@@ -118,7 +105,8 @@ record Road(Route route, Progress progress) {
         return detour().contains(stage) || (!isInALaterChapter && route.openNeeds(stage).isEmpty());
     }
 
-    private void stopAt(Stage stage) {
+    /// Moves the reader to `stage`, which begins a detour if it is off the road.
+    void goTo(Stage stage) {
         if (has(stage)) {
             progress.put(PLACE, stage.id());
             progress.remove(DETOUR);

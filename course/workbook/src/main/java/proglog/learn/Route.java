@@ -6,11 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// How far each stage is, as the project stands now, and which Raft is the reader's. [Road] makes
-/// the reader's next step of that. For one thread only.
-///
-/// A reader writes Raft from an empty class, or guided Raft, or both. The reader's Raft is the one
-/// that was started or found green last, unless only the other one is complete.
+/// How far each stage is, as the project stands now. [Road] makes the reader's next step of that.
+/// For one thread only.
 final class Route {
 
     /// How far a stage can be.
@@ -24,11 +21,6 @@ final class Route {
         GREEN
     }
 
-    // Stored progress and the reader's programs call guided Raft the first road.
-    private static final String RAFT = "stages.road";
-    private static final String GUIDED = "first";
-    private static final String OWN = "second";
-
     private static final String GREEN = "green.";
     private static final String CAUGHT = "caught.";
     private static final String UNCHECKED = "unchecked.";
@@ -38,7 +30,6 @@ final class Route {
     private final CourseMap map;
     private final ProjectFiles files;
     private final List<Stage> missing;
-    private final List<Stage> essentialRaft;
     private final Map<String, State> states = new HashMap<>();
 
     Route(Project project) {
@@ -47,18 +38,9 @@ final class Route {
         this.map = CourseMap.of(project.workbook().course());
         this.files = project.files();
         this.missing = project.missingStages();
-        this.essentialRaft =
-                map
-                        .withNeeds(
-                                map.on(CourseMap.MAIN).stream()
-                                        .filter(stage -> !stage.isOfRaft())
-                                        .toList())
-                        .stream()
-                        .filter(Stage::isOfOwnRaft)
-                        .toList();
-    }
+        }
 
-    CourseMap map() {
+CourseMap map() {
         return map;
     }
 
@@ -159,19 +141,6 @@ final class Route {
         return map.stages().stream().filter(stage -> state(stage) == state).toList();
     }
 
-    /// `stages` and all that they need. For a reader of guided Raft, that stands in for the other.
-    List<Stage> withNeeds(List<Stage> stages) {
-        List<Stage> needed = map.withNeeds(stages);
-        if (usesOwnRaft()
-                || needed.stream().noneMatch(Stage::isOfOwnRaft)
-                || stages.stream().anyMatch(Stage::isOfOwnRaft)) {
-            return needed;
-        }
-        return map.stages().stream()
-                .filter(stage -> stage.isOfRaft() ? stage.isOfGuidedRaft() : needed.contains(stage))
-                .toList();
-    }
-
     /// The stages that `stage` needs, directly or through others, and that the project has no
     /// answer to. A green stage answers the earlier stages in its files, too.
     List<Stage> openNeeds(Stage stage) {
@@ -180,56 +149,15 @@ final class Route {
                         .filter(other -> !isOpen(other))
                         .flatMap(other -> other.earlierInItsFiles().stream())
                         .toList();
-        return withNeeds(List.of(stage)).stream()
+        return map.withNeeds(List.of(stage)).stream()
                 .filter(other -> !other.equals(stage) && isOpen(other) && !answered.contains(other))
                 .toList();
     }
 
-    /// Notes which Raft the reader works on, if `stage` is a part of one.
-    void chooseRaft(Stage stage) {
-        if (stage.isOfRaft()) {
-            progress.put(RAFT, stage.isOfOwnRaft() ? OWN : GUIDED);
-        }
-    }
-
-    /// Whether the reader has completed Raft from an empty class, or has checked it last.
-    boolean hasChosenOwnRaft() {
-        return usesOwnRaft() && (hasOwnRaft() || progress.get(RAFT).isPresent());
-    }
-
-    /// Whether one of the two Rafts can run a cluster.
+    /// Whether the reader's Raft can run a cluster. It can without the stages that no other stage
+    /// of the main road needs.
     boolean hasRaft() {
-        return isComplete(Stage::isOfGuidedRaft) || hasOwnRaft();
-    }
-
-    // A Raft runs a cluster without the stages that no other stage of the main road needs.
-    private boolean hasOwnRaft() {
-        return isComplete(essentialRaft::contains);
-    }
-
-    /// Whether the reader's Raft is the one from an empty class.
-    boolean usesOwnRaft() {
-        boolean hasGuided = isComplete(Stage::isOfGuidedRaft);
-        if (hasGuided != hasOwnRaft()) {
-            return !hasGuided;
-        }
-        // Guided Raft may have written a snapshot, which a Raft without snapshots cannot load.
-        return progress.get(RAFT)
-                .map(OWN::equals)
-                .orElseGet(() -> !hasGuided || isComplete(map.ownRaft()::contains));
-    }
-
-    private boolean isComplete(Predicate<Stage> raft) {
-        List<Stage> stages = map.stages().stream().filter(raft).toList();
-        return !stages.isEmpty() && stages.stream().noneMatch(this::isOpen);
-    }
-
-    /// The flag that tells the reader's program which Raft is the reader's.
-    String flag() {
-        return flag(usesOwnRaft());
-    }
-
-    static String flag(boolean usesOwnRaft) {
-        return "-Dproglog.course.road=" + (usesOwnRaft ? OWN : GUIDED);
+        List<Stage> others = map.on(CourseMap.MAIN).stream().filter(one -> !one.isOfRaft()).toList();
+        return map.withNeeds(others).stream().filter(Stage::isOfRaft).noneMatch(this::isOpen);
     }
 }

@@ -28,7 +28,7 @@ record RunCommand(Project project, PrintStream out) {
                         .findFirst()
                         .orElseGet(() -> project.answers().packageFolder(stage.chapter()));
         List<String> words = new ArrayList<>(arguments);
-        if (stage.isOfOwnRaft()) { // these share one Main, which asks whose rules hold
+        if (stage.isOfRaft()) { // these share one Main, which asks whose rules hold
             words.addFirst(stage.shortName());
         }
         return run(List.of(stage), folder, words);
@@ -42,8 +42,7 @@ record RunCommand(Project project, PrintStream out) {
     }
 
     private int run(List<Stage> stages, String folder, List<String> arguments) {
-        List<String> java = new ArrayList<>(List.of(project.route().flag()));
-        java.addAll(layerFlags(stages.getFirst().chapter()));
+        List<String> java = new ArrayList<>(layerFlags(stages.getFirst().chapter()));
         ClassPath classes = project.compiled(project.library(out), stages, out);
         java.addAll(List.of("-cp", classes.toString()));
         Chapter chapter = stages.getFirst().chapter();

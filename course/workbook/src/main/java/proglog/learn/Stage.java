@@ -1,5 +1,6 @@
 package proglog.learn;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,7 +18,6 @@ import java.util.regex.Pattern;
 ///
 /// @param id its code, `3b`
 /// @param shortName `power-cut`
-/// @param task the task that it is, if it is a part of guided Raft
 /// @param remark what its heading says in parentheses: `side trip`, `needs Docker`, or nothing
 /// @param writes the files and folders that it has to itself; none if it is written in the rest of
 ///   the chapter's package
@@ -26,15 +26,14 @@ record Stage(
         String id,
         String shortName,
         Section section,
-        Optional<TaskId> task,
         String remark,
         List<String> writes)
-        implements Assignment {
+         {
 
-    /// What the code of a stage looks like.
-    static final Pattern ID = Pattern.compile("(?i)0?(\\d{1,2})([a-z])");
+    /// A word that can only be meant as a stage's code: a chapter's number, and more.
+    static final Pattern ID = Pattern.compile("(?i)0?(\\d{1,2})([a-z.].*)");
 
-    private static final String OWN_RAFT = ProjectFiles.JAVA + "mylog/raft/";
+    private static final String RAFT = ProjectFiles.JAVA + "mylog/raft/";
 
     // It begins with a literal, so Java skips through a lesson instead of trying each character.
     private static final Pattern HEADING =
@@ -45,8 +44,7 @@ record Stage(
 
     private static final Pattern RUN = Pattern.compile("\\./learn run \\w[^`\\n&>|#]*");
 
-    /// The stages of `chapter` in the order of the map. Guided Raft comes first, because it can
-    /// take the place of the other Raft.
+    /// The stages of `chapter` in the order of the map.
     static List<Stage> read(Chapter chapter) {
         Map<String, MatchResult> headings = new HashMap<>();
         Map<String, String> pages = new HashMap<>();
@@ -85,19 +83,16 @@ record Stage(
                     "%s has no line for stage %s"
                             .formatted(CourseMap.FILE, String.join(", ", headings.keySet())));
         }
-        return stages.stream()
-                .sorted(Comparator.comparing(stage -> !stage.isOfGuidedRaft()))
-                .toList();
-    }
+        return List.copyOf(stages);
+}
 
-    private static Stage of(
+private static Stage of(
             Chapter chapter, String id, String name, String page, MatchResult heading) {
         return new Stage(
                 chapter,
                 id,
                 name,
                 new Section(heading.group(3), page, "Stage " + heading.group(1)),
-                TaskId.parse(id),
                 heading.group(4) == null ? "" : heading.group(4),
                 heading.group(5) == null ? List.of() : List.of(heading.group(5).split(" +")));
     }
@@ -126,8 +121,8 @@ record Stage(
                 : String.join(", ", stages.stream().map(Stage::shortName).toList());
     }
 
-    @Override
-    public String name() {
+    /// Its name in a sentence: `stage power-cut`.
+    String name() {
         return "stage " + shortName;
     }
 
@@ -136,24 +131,14 @@ record Stage(
         return remark.startsWith("needs ");
     }
 
-    /// Whether it is a part of Raft from an empty class.
-    boolean isOfOwnRaft() {
-        return writes.contains(OWN_RAFT);
-    }
-
-    boolean isOfGuidedRaft() {
-        return task.isPresent();
-    }
-
-    /// Whether it is a part of either Raft.
+    /// Whether it is a part of the reader's Raft.
     boolean isOfRaft() {
-        return isOfOwnRaft() || isOfGuidedRaft();
+        return writes.contains(RAFT);
     }
 
     /// Whether the two stages are written in the same files, at least in part.
     boolean sharesFilesWith(Stage other) {
-        return task.isPresent() == other.task.isPresent()
-                && (writes.equals(other.writes) || !Collections.disjoint(writes, other.writes));
+        return writes.equals(other.writes) || !Collections.disjoint(writes, other.writes);
     }
 
     /// Whether this stage goes on in the files of the earlier stage `other`.
@@ -167,7 +152,6 @@ record Stage(
     List<Stage> earlierInItsFiles() {
         return chapter.stages().stream()
                 .takeWhile(other -> !other.equals(this))
-                .filter(other -> task.isEmpty() && other.task.isEmpty())
                 .filter(other ->
                         writes.equals(other.writes)
                                 || (!other.writes.isEmpty() && writes.containsAll(other.writes)))
@@ -206,15 +190,17 @@ record Stage(
         return file.endsWith("/" + test() + ".java");
     }
 
-    @Override
-    public boolean isTestedBy(Result result) {
+    boolean isTestedBy(Result result) {
         return result.simpleClass().startsWith(test());
     }
 
-    @Override
-    public boolean isReaders(Result.Frame frame) {
-        boolean isRaft =
-                frame.type().matches("proglog\\.raft\\.[A-Z].*") && !frame.file().contains("Test");
-        return isRaft || (frame.type().startsWith("mylog.") && !frame.type().contains(".Stage"));
+    /// Whether `frame` is in code that the reader writes.
+    boolean isReaders(Result.Frame frame) {
+        return frame.type().startsWith("mylog.") && !frame.type().contains(".Stage");
+    }
+
+    /// The file of its hints.
+    Path hints() {
+        return chapter.folder().resolve("hints/" + id + ".md");
     }
 }

@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 /// @param isDebugged whether the tests wait for a debugger
 record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
-
     /// The next stage and the open ones after it in its chapter, with those whose code has changed.
     /// Without a next stage, the first chapter that has stages to check again.
     int open() {
@@ -97,7 +95,6 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
                 fail(stage, findings, current, route);
                 return 1;
             }
-            current.filter(stage::equals).ifPresent(route::chooseRaft);
             route.road().noteCheck(stage, findings.state());
             isChecked &= findings.isGreen();
             String title = stage.name() + ", " + stage.section().title();
@@ -161,19 +158,6 @@ record StageCheckCommand(Project project, boolean isDebugged, PrintStream out) {
             new StageProgress(project, out).sayWhatIsNeeded(route, stages.getFirst(), List.of());
             throw failure;
         }
-        TestProcess tests =
-                TestProcess.ofStages(
-                        library,
-                        project.folder(),
-                        classes,
-                        project.scratch().resolve("run"),
-                        PATIENCE);
-        List<String> names = stages.stream().map(project.answers()::test).toList();
-        boolean isTerminal =
-                Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
-        try (var ticker = new CheckTicker(out, isTerminal)) {
-            return (isDebugged ? tests.debugged(out) : tests)
-                    .run(List.of(Trial.ofStages(names).with(route.flag())), ticker);
-        }
+        return project.test(Trial.of(stages, project.answers()), library, classes, isDebugged, out);
     }
 }

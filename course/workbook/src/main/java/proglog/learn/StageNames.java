@@ -11,7 +11,7 @@ record StageNames(List<Stage> stages) {
     private static final int MOST_TYPOS = 2;
     private static final int SHORTEST_PART = 3;
 
-    /// Whether `word` can only be meant as a name: it is no code, chapter, task or option.
+    /// Whether `word` can only be meant as a name: it is no code, chapter or option.
     static boolean isName(String word) {
         return word.matches("(?!ch\\d)\\p{L}.*");
     }

@@ -61,15 +61,11 @@ record StageProgress(Project project, PrintStream out) {
                         of(chapter, more));
             }
         }
-        out.println("side trips (./learn start <stage>; ./learn help tasks has more)");
+        out.println("side trips (./learn start <stage>)");
         for (String trip : map.sideTrips()) {
-            if (stages.containsAll(map.on(trip))) { // guided Raft has taken the other's place
-                row(route, "   your own Raft", map.ownRaft());
-            } else {
-                row(route, "   " + trip, map.on(trip));
-            }
-        }
-        out.println("# green   ? was green, and the code has changed   ! not checked   . to do");
+            row(route, "   " + trip, map.on(trip));
+}
+out.println("# green   ? was green, and the code has changed   ! not checked   . to do");
         out.println();
         return next();
     }

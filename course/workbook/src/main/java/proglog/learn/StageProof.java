@@ -50,30 +50,22 @@ public final class StageProof {
         this.compiler = compiler;
         this.isThorough = isThorough;
         this.starter = answers.starter();
-        this.blank =
-                stages.stream()
-                        .filter(stage -> stage.task().isEmpty())
-                        .map(stage -> starter.named(answers.isWrittenIn(stage)))
-                        .reduce(ProjectFiles.NONE, ProjectFiles::with);
-        ProjectFiles earlier = answers.before(chapter);
+        this.blank = answers.blank(chapter);
+ProjectFiles earlier = answers.before(chapter);
         this.below = library.classPath().behind(compiler.compile(earlier, library.classPath()));
     }
 
-    /// What is not as it should be with the stages of a chapter; nothing if all is well.
+    /// The numbers of all chapters.
+    public static List<Integer> chapters(Path root) {
+        return new Course(root, root).chapters().stream().map(Chapter::number).toList();
+    }
+
+    /// What is not as it should be with the first stage of a chapter; nothing if all is well. Of a
+    /// later stage it compiles every variant, but runs only the starter and the first mistake.
     ///
     /// @param root the project, in which `course/stages` is built
-    public static List<String> of(Path root, int number) {
-        return of(root, number, true);
-    }
-
-    /// The same for the chapter's first stage. Of a later stage it compiles every variant, but runs
-    /// only the starter and the first mistake.
     public static List<String> briefly(Path root, int number) {
-        return of(root, number, false);
-    }
-
-    private static List<String> of(Path root, int number, boolean isThorough) {
-        Course course = new Course(root, root);
+Course course = new Course(root, root);
         Chapter chapter = course.chapter(String.valueOf(number));
         List<Stage> stages = chapter.stages();
         if (stages.isEmpty()) {
@@ -81,7 +73,7 @@ public final class StageProof {
         }
         CourseLibrary library = CourseLibrary.build(root, System.out);
         try (ProjectCompiler compiler = compiler(library, chapter)) {
-            StageProof proof = new StageProof(course, compiler, chapter, isThorough);
+            StageProof proof = new StageProof(course, compiler, chapter, false);
             stages.forEach(proof::plan);
             return proof.takePlan().run();
         }
@@ -110,18 +102,6 @@ public final class StageProof {
             problems.add("%s has not %s hints".formatted(stage.name(), Hints.EACH));
         }
         int place = stages.indexOf(stage);
-        if (stage.task().isPresent()) {
-            expectRed(
-                    "a blank",
-                    answers.raft(chapter, stages.subList(place, stages.size())),
-                    stage,
-                    "");
-            expectGreen(
-                    "the answer",
-                    answers.raft(chapter, stages.subList(place + 1, stages.size())),
-                    stage);
-            return;
-        }
         Predicate<String> isOwn = answers.isWrittenIn(stage);
         ProjectFiles answer = answer(stage);
         expectRed("the starter", answer.replacing(isOwn, blank.named(isOwn)), stage, "");
@@ -165,7 +145,7 @@ public final class StageProof {
                 answers.isWrittenIn(stage).and(name -> !name.startsWith("src/test/"));
         ProjectFiles stalling =
                 blank.named(isOwn).edited(text -> UNWRITTEN.matcher(text).replaceAll(BLOCKS));
-        if (stage.task().isEmpty() && !stalling.unlike(blank).texts().isEmpty()) {
+        if (!stalling.unlike(blank).texts().isEmpty()) {
             trial("a starter that blocks", answer(stage).replacing(isOwn, stalling), stage)
                     .map(trial -> trial.with("-Dproglog.course.patience=3"))
                     .map(trial -> new Expectation(stage, trial, Verdict.STALLED, BLOCKED))
@@ -175,13 +155,9 @@ public final class StageProof {
 
     /// Plans only that the model answer, its worked steps and the other right answers are green.
     void planAnswers(Stage stage) {
-        if (stage.isOfGuidedRaft()) {
-            plan(stage);
-        } else {
             expectGreen("the answer", answer(stage), stage);
             planOtherAnswers(stage);
             planWorkedSteps(stage);
-        }
     }
 
     /// Plans only that these mistakes fail with their words.
@@ -272,7 +248,6 @@ public final class StageProof {
         ProjectFiles files =
                 answers.with(starter, needed)
                         .named(answers.isAfter(chapter).negate())
-                        .named(name -> !name.startsWith(ProjectFiles.RAFT))
                         .named(name ->
                                 !name.startsWith(ProjectFiles.TESTS)
                                         || needed.stream()
@@ -283,7 +258,6 @@ public final class StageProof {
                         files,
                         stage,
                         library.classPath())
-                .map(trial -> trial.with(Route.flag(true)))
                 .ifPresent(trial -> expect(stage, trial, Optional.empty()));
     }
 
@@ -365,16 +339,15 @@ public final class StageProof {
     }
 
     private Trial compiled(ProjectFiles files, Stage stage, ClassPath base) {
-        String test = answers.test(stage);
-        String folder = ProjectFiles.TESTS + test.replaceFirst("\\w+$", "").replace('.', '/');
-        Path project = compiler.target().resolve("files-" + files.fingerprint());
+        String folder = answers.testFolder(stage);
+Path project = compiler.target().resolve("files-" + files.fingerprint());
         if (!Files.exists(project) && !stage.writes().isEmpty()) {
             files.writeTo(project);
         }
         List<Path> classes =
                 new ArrayList<>(compiler.compile(starter.below(folder).with(files), base));
         classes.add(project.resolve(ProjectFiles.RESOURCES));
-        return Trial.ofStages(List.of(test))
+        return Trial.of(List.of(stage), answers)
                 .tagged("!optional")
                 .with("-Dproglog.course.project=" + project)
                 .on(classes);

@@ -58,14 +58,11 @@ record TestPlan(Project project) {
         }
     }
 
-    // Guided Raft stands first in its chapter, but is numbered last.
     private static Stream<String> titles(Route route) {
         Map<Integer, Integer> counts = new HashMap<>();
         List<String> titles = new ArrayList<>();
         for (Stage stage :
-                route.map().stages().stream()
-                        .sorted(Comparator.comparing(Stage::isOfGuidedRaft))
-                        .toList()) {
+                route.map().stages()) {
             int chapter = stage.chapter().number();
             int place = counts.merge(chapter, 1, Integer::sum);
             if (!route.isMissing(stage)) {
@@ -106,12 +103,10 @@ record TestPlan(Project project) {
 
     // The open stages, and those whose taken answer cannot pass before an open stage is written.
     private static List<Stage> unfinished(Route route) {
-        boolean usesOwnRaft = route.usesOwnRaft();
         List<Stage> unfinished = new ArrayList<>();
         for (Stage stage : route.map().stages()) {
             if (route.isOpen(stage)
                     || route.map().needs(stage).stream()
-                            .filter(need -> usesOwnRaft || !need.isOfOwnRaft())
                             .anyMatch(unfinished::contains)) {
                 unfinished.add(stage);
             }

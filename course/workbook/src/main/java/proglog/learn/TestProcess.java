@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 /// @param notes a folder for what is written on the way
 /// @param patience after which the JVM is ended, whatever it does
 record TestProcess(
-        Path root,
         Path folder,
         List<String> flags,
         ClassPath classPath,
@@ -31,17 +30,6 @@ record TestProcess(
 
     private static final String TIMEOUT = "-Djunit.jupiter.execution.timeout.";
 
-    /// For the tests of a chapter: in its folder and with its flags, as the build runs them.
-    TestProcess(Path root, Chapter chapter, ClassPath classPath, Path notes, Duration patience) {
-        this(
-                root,
-                chapter.folder(),
-                new TestSettings(root, chapter.folder()).flags(),
-                classPath.and(ClassPath.of(root.resolve("course/workbook"))),
-                notes,
-                patience);
-    }
-
     /// For the tests of stages, each of which may take two minutes, as with Maven.
     static TestProcess ofStages(
             CourseLibrary library,
@@ -51,10 +39,8 @@ record TestProcess(
             Duration patience) {
         Path root = library.root();
         List<String> flags = new ArrayList<>(new TestSettings(root, root).flags());
-        flags.add("-Dproglog.learn.timeout=120 s");
         flags.add("-Duser.language.format=en"); // for Atomix, as in jvm.flags
-        return new TestProcess(
-                root, folder, flags, classPath.and(library.runner()), notes, patience);
+        return new TestProcess(folder, flags, classPath.and(library.runner()), notes, patience);
     }
 
     /// The same, but it waits for a debugger, and no test runs out of time. Says how to attach one.
@@ -66,7 +52,7 @@ record TestProcess(
         more.add(
                 "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=" + address);
         more.add(TIMEOUT + "mode=disabled");
-        return new TestProcess(root, folder, more, classPath, notes, Duration.ofDays(1));
+        return new TestProcess(folder, more, classPath, notes, Duration.ofDays(1));
     }
 
     /// What came of the trials.
@@ -160,7 +146,7 @@ record TestProcess(
         command.addAll(flags);
         command.addAll(
                 List.of(
-                        TIMEOUT + "testable.method.default=30 s",
+                        TIMEOUT + "testable.method.default=120 s",
                         TIMEOUT + "thread.mode.default=SEPARATE_THREAD",
                         "-cp",
                         classPath.toString(),

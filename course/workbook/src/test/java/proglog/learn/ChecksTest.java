@@ -1,228 +1,92 @@
 package proglog.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static proglog.learn.ToyCourse.MINE;
+import static proglog.learn.ToyStages.PROJECT;
+import static proglog.learn.ToyStages.SUM;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `check` and what it says: about right code, wrong code, and what is no code at all.
+/// What `check` and `hint` say: about wrong code, and about words that they do not know.
 final class ChecksTest {
 
     @TempDir private Path root;
     private ToyCourse toy;
 
     @BeforeEach
-    void start() throws IOException {
-        toy = ToyCourse.in(root);
-        toy.learn("start", "3");
+    void begin() throws IOException {
+        toy = ToyStages.in(root);
     }
 
     @Test
-    void saysThatATaskIsNotWrittenYet() {
-        assertThat(toy.learn("check", "3.1"))
-                .isEqualTo(
-                        """
-                        1
-                        task 3.1: add two numbers
-                        FAILED  adds two numbers
-                                not written yet: Calc.java:6
-                        its one test fails
-                        read again: ch03-toy/README.md, Task 3.1: add two numbers
-                        stuck? ./learn hint 3.1
-                        """);
-    }
-
-    @Test
-    void showsTheFirstFailureInPlainWords() throws IOException {
-        toy.solve("3.2", "return a;");
-
-        assertThat(toy.learn("check", "3.2"))
-                .isEqualTo(
-                        """
-                        1
-                        task 3.2: double a number
-                        FAILED  doubles a number
-                                the sum ==> expected: <4> but was: <2>
-                                asked for in TwiceTest.java:11
-                        its one test fails
-                        read again: ch03-toy/README.md, Tasks, the row of 3.2
-                        stuck? ./learn hint 3.2
-                        """);
-    }
-
-    @Test
-    void runsTheContractOfAChapterWhoseTasksAreGreen() throws IOException {
-        toy.addContract("add(-1, 5)");
-        toy.solve("3.1", "return Math.abs(a) + b;");
-        toy.solve("3.2", "return 2 * a;");
-
+    void showsTheFirstFailureInPlainWords() {
         assertThat(toy.learn("check", "3"))
-                .startsWith("1\n")
-                .contains("2 of 2 tasks are green", "FAILED  keeps the contract");
-
-        toy.write(ToyCourse.MINE, toy.read(ToyCourse.MINE).replace("Math.abs(a)", "a"));
-        assertThat(toy.learn("check", "3")).startsWith("0\n").endsWith("green: its one test\n");
+                .startsWith("1\nstage sum: add\nFAILED  adds\n        expected: <4> but was: <0>\n")
+                .contains(
+                        "asked for in Stage3aTest.java:",
+                        "read again: ch03-toy/README.md, Stage sum: add\nstuck? ./learn hint sum\n");
     }
 
     @Test
-    void asksForAnotherCheckOfATaskThatHasChanged() throws IOException {
-        toy.solve("3.1", "return a + b;");
-        toy.learn("check", "3.1");
-        toy.write(ToyCourse.MINE, toy.read(ToyCourse.MINE).replace("a + b", "b + a"));
-        toy.solve("3.2", "return 2 * a;");
-
-        assertThat(toy.learn("check", "3.2"))
-                .endsWith(
-                        "next: ./learn check 3, because task 3.1 has changed since it was green\n");
+    void givesOneHintMoreEachTime() {
+        assertThat(toy.learn("hint", "sum")).contains("hint 1 of 3", "\none\n");
+        assertThat(toy.learn("hint", "sum")).contains("hint 2 of 3", "\ntwo\n");
+        assertThat(toy.learn("hint", "sum")).contains("hint 3 of 3", "that was the last");
+        assertThat(toy.learn("hint", "sum")).contains("hint 3 of 3");
+        assertThat(toy.learn("hint", "sum", "1")).contains("hint 1 of 3");
+        assertThat(toy.learn("hint", "sum", "4")).isEqualTo("2\nlearn: there are hints 1 to 3\n");
     }
 
     @Test
-    void letsTheReferencePlayWhatIsStillBlank() throws IOException {
-        toy.solve("3.2", "return add(a, a);"); // 3.1 is not written
-
-        assertThat(toy.learn("check", "3.2"))
-                .isEqualTo(
-                        """
-                        0
-                        task 3.2: double a number
-                        green: its one test on your Calc.twice
-                        next: task 3.1, Calc.add
-                        """);
+    void listsTheStagesOfAChapterForACodeThatItLacks() {
+        for (String command : List.of("check", "hint", "solution", "start", "run", "break", "prove")) {
+            assertThat(toy.learn(command, "3.2"))
+                    .isEqualTo(
+                            "2\nlearn: there is no stage 3.2; chapter 3 has sum, image, pods, extra-sum\n");
+        }
     }
 
     @Test
-    void goesOnWhereTheReaderIs() throws IOException {
-        toy.solve("3.2", "return 7;");
-        toy.learn("check", "3.2");
-        assertThat(toy.learn()).startsWith("0\nnext: task 3.2, double a number\n");
-
-        toy.write(MINE, toy.read(MINE).replace("return 7;", "return a + a;"));
-        assertThat(toy.learn("check", "3.2")).endsWith("\nnext: task 3.1, Calc.add\n");
-        assertThat(toy.learn()).startsWith("0\nnext: task 3.1, add two numbers\n");
-    }
-
-    @Test
-    void saysWhichOtherTaskMayBeWrong() throws IOException {
-        toy.solve("3.1", "return 7;");
-        toy.solve("3.2", "return add(a, a);");
-
-        assertThat(toy.learn("check", "3.2"))
-                .endsWith("or is the mistake in 3.1? You have changed that, too: check it again\n");
-    }
-
-    @Test
-    void checksAWholeChapterTaskByTask() throws IOException {
-        toy.solve("3.2", "return 3;");
-
-        assertThat(toy.learn("check", "3"))
-                .startsWith("1\n  3.1   blank   Calc.add\n  3.2   FAILED  doubles a number\n")
-                .endsWith("0 of 2 tasks are green\n");
-    }
-
-    @Test
-    void knowsWhenAChapterIsDone() throws IOException {
-        toy.solve("3.1", "return b + a;");
-        toy.solve("3.2", "return 2 * a;");
-
-        assertThat(toy.learn("check", "3")).startsWith("0\n").endsWith("2 of 2 tasks are green\n");
-        assertThat(toy.learn("carry", "3")).startsWith("0\nch03-toy: 1 file of yours\n");
-        assertThat(toy.learn("status")).contains("[##      ] 2 of 2");
-    }
-
-    @Test
-    void pointsAtALineThatDoesNotCompile() throws IOException {
-        toy.solve("3.1", "return summ(a, b);");
-
-        assertThat(toy.learn("check", "3.1"))
-                .endsWith(
-                        "learn: it does not compile: ch03-toy/mine/proglog/toy/Calc.java:6: cannot"
-                                + " find symbol, symbol: method summ(int,int)\n");
-    }
-
-    @Test
-    void pointsAtALineThatIsNoJava() throws IOException {
-        toy.solve("3.1", "return a +;");
-
-        assertThat(toy.learn("check", "3.1"))
-                .endsWith("Calc.java:6: illegal start of expression\n");
-    }
-
-    @Test
-    void saysThatNothingIsThereYet() throws IOException {
-        Files.move(root.resolve("ch03-toy/mine"), root.resolve("elsewhere"));
-
-        assertThat(toy.learn("check", "3.1"))
-                .isEqualTo(
-                        """
-                        2
-                        learn: you have no files in ch03-toy/mine; ./learn start 3 writes the starters
-                        """);
-    }
-
-    @Test
-    void saysWhichFileIsGone() throws IOException {
-        toy.write("ch03-toy/mine/proglog/toy/Notes.java", "package proglog.toy; class Notes {}");
-        Files.delete(root.resolve(MINE));
-
-        assertThat(toy.learn("check", "3.1"))
-                .isEqualTo(
-                        """
-                        2
-                        learn: ch03-toy/mine/proglog/toy/Calc.java is gone, in which task 3.1 is written; ./learn reset 3.1 writes its starter again
-                        """);
-    }
-
-    @Test
-    void saysWhichMethodIsGone() throws IOException {
-        toy.write(MINE, toy.read(MINE).replace("int add(", "int plus("));
-
-        assertThat(toy.learn("check", "3.1"))
-                .endsWith(
-                        "learn: ch03-toy/mine/proglog/toy/Calc.java has no add(int, int) any more,"
-                            + " which task 3.1 is to write and others call; restore that name, or"
-                            + " run ./learn reset 3.1\n");
-    }
-
-    @Test
-    void saysWhereAFileBelongs() throws IOException {
-        Files.move(root.resolve(MINE), root.resolve("ch03-toy/mine/Calc.java"));
-        toy.write(MINE, ToyCourse.CALC);
-
-        assertThat(toy.learn("check", "3.1"))
-                .endsWith(
-                        "learn: ch03-toy/mine/Calc.java says it is of package 'proglog.toy': move"
-                                + " it to ch03-toy/mine/proglog/toy/Calc.java, or correct the"
-                                + " package\n");
-    }
-
-    @Test
-    void saysThatTheFirstBuildNeedsTheNetwork() throws IOException {
-        Files.delete(root.resolve("ch03-toy/target/built"));
-        Path maven =
-                toy.write(
-                        "mvnw", "#!/bin/sh\necho '[ERROR]' Could not transfer artifact; exit 1\n");
-        toy.write("mvnw.cmd", "@echo [ERROR] Could not transfer artifact\r\n@exit /b 1\r\n");
-        assertThat(maven.toFile().setExecutable(true)).isTrue();
-
-        assertThat(toy.learn("check", "3.1"))
-                .contains("building the reference of ch03-toy again")
-                .contains("learn: the reference does not build; everything Maven said is in ")
-                .contains("[ERROR] Could not transfer artifact", "The first build downloads Maven");
-    }
-
-    @Test
-    void doesNotKnowWhatItDoesNotKnow() {
-        assertThat(toy.learn("check", "3.9"))
-                .isEqualTo("2\nlearn: there is no task 3.9; chapter 3 has 3.1, 3.2\n");
+    void rejectsWordsThatItDoesNotKnow() {
         assertThat(toy.learn("start", "2"))
                 .isEqualTo("2\nlearn: there is no chapter '2'; there are 3\n");
         assertThat(toy.learn("chekc")).startsWith("2\nlearn: unknown command 'chekc'");
-        assertThat(toy.learn("check", "3.1", "3.2"))
-                .startsWith("2\nlearn: '3.2' is an unexpected argument");
+        assertThat(toy.learn("check", "sum", "pods"))
+                .startsWith("2\nlearn: 'pods' is an unexpected argument");
+        assertThat(toy.learn("solution", "--take")).startsWith("2\nlearn: --take needs a stage");
+    }
+
+    @Test
+    void replacesNoFileThatItCannotSave() throws IOException {
+        toy.write(".learn/backups", "a file where a folder is to be");
+
+        assertThat(toy.learn("solution", "sum", "--take"))
+                .startsWith("2\nlearn: a file operation failed: ")
+                .hasLineCount(2);
+        assertThat(toy.read(PROJECT + SUM)).isEqualTo(ToyStages.type("Sum", 0));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links and modes are those of POSIX")
+    void keepsTheLinkToAFileThatItReplacesAndItsMode() throws IOException {
+        Path link = root.resolve(PROJECT + SUM);
+        Path elsewhere = Files.move(link, root.resolve("Sum.java"));
+        Files.setPosixFilePermissions(elsewhere, PosixFilePermissions.fromString("rw-r-----"));
+        Files.createSymbolicLink(link, elsewhere);
+
+        toy.learn("solution", "sum", "--take");
+
+        assertThat(elsewhere).hasContent(ToyStages.type("Sum", 4));
+        assertThat(Files.getPosixFilePermissions(elsewhere))
+                .isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
     }
 }

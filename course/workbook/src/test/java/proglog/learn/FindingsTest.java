@@ -16,26 +16,26 @@ final class FindingsTest {
 
     @Test
     void tellAStoryAsAWholeAndFirst(@TempDir Path root) throws IOException {
-        Exercise exercise = ToyCourse.in(root).course.exercise("3.1");
+        Stage stage = Stage.called(ToyStages.in(root).course, "sum");
         List<Result> results =
                 List.of(
                         failed("addsTwoNumbers", "java.lang.AssertionError", "4 is not 5"),
-                        failed("survivesACrash", "proglog.toy.MistakeStory", STORY));
+                        failed("survivesACrash", "proglog.course.Story", STORY));
 
         List<String> told =
                 new Findings(
-                                exercise,
+                                stage,
                                 new TestProcess.Outcome(results, List.of(), Optional.empty(), root))
-                        .explanation();
+                        .firstFailure();
 
         assertThat(String.join("\n", told))
-                .startsWith("FAILED  survives a crash\n" + STORY + "\n2 of 2 tests fail\n");
+                .startsWith("FAILED  survives a crash\n" + STORY + "\nalso    adds two numbers");
     }
 
     private static Result failed(String test, String type, String message) {
         return new Result(
-                "3.1",
-                "proglog.toy.AddTest",
+                "stages",
+                "mylog.toy.Stage3aTest",
                 test,
                 test + "()",
                 Optional.of(new Result.Failure(type, message, List.of())));

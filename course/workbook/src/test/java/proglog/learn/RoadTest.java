@@ -29,9 +29,6 @@ final class RoadTest {
 
             side trip: elsewhere
             3b extra-sum  20  needs 3a
-
-            side trip: guided Raft
-            8a vote  30
             """;
 
     @TempDir private Path root;
@@ -42,7 +39,6 @@ final class RoadTest {
         toy = ToyStages.in(root);
         toy.write("course/stages/map.txt", MAP);
         toy.write("ch08-raft/pom.xml", "");
-        toy.write("ch08-raft/guided/README.md", "### Stage vote: vote\n");
         toy.write("ch08-raft/README.md", "### Stage machine: apply\n");
         toy.write("ch08-raft/answer/mylog/consensus/Main.java", "");
         toy.write(
@@ -53,7 +49,7 @@ final class RoadTest {
                 ### Stage snapshots: take snapshots
                 <!-- writes: src/main/java/mylog/raft/ -->
                 """);
-        for (String stage : new String[] {"8a", "8h", "8r", "8w"}) {
+        for (String stage : new String[] {"8h", "8r", "8w"}) {
             toy.write(PROJECT + "src/test/java/Stage%sTest.java".formatted(stage), "");
         }
     }
@@ -184,7 +180,7 @@ final class RoadTest {
 
     @Test
     void keepsTheRoadAndThePlaceWhenTheReaderLooksAhead() {
-        for (String later : List.of("8h", "8a", "3b")) {
+        for (String later : List.of("8h", "3b")) {
             project().route().road().noteCheck(stage(later), Route.State.OPEN);
 
             assertThat(toy.learn())
@@ -233,23 +229,6 @@ final class RoadTest {
     }
 
     @Test
-    void takesGuidedRaftInThePlaceOfTheOther() throws IOException {
-        toy.write("ch08-raft/hints/8a.md", "## 1\nonce a term\n");
-        assertThat(toy.learn("hint", "8.7")).contains("for stage vote", "once a term");
-        check("3a", Route.State.GREEN);
-        assertThat(check("8a", Route.State.OPEN)).contains("1 of 3 stages", "next: stage vote");
-        assertThat(check("8h", Route.State.OPEN)).contains("stage machine needs vote");
-
-        assertThat(check("8a", Route.State.GREEN))
-                .contains("next: stage machine")
-                .doesNotContain("needs");
-        assertThat(project().route().usesOwnRaft()).isFalse();
-
-        assertThat(check("8r", Route.State.GREEN)).contains("next: stage snapshots");
-        assertThat(project().route().usesOwnRaft()).isTrue();
-    }
-
-    @Test
     void leadsThroughTheExamToTheLastPart() throws IOException {
         addTheLastPart();
 
@@ -287,16 +266,6 @@ final class RoadTest {
     }
 
     @Test
-    void keepsTheReadersRaftWhileAChapterIsChecked() {
-        check("8a", Route.State.GREEN);
-        check("8r", Route.State.GREEN);
-
-        toy.learn("check", "8");
-
-        assertThat(project().route().usesOwnRaft()).isTrue();
-    }
-
-    @Test
     void keepsThePlaceOfAReaderWhoBeganWithoutAMap() {
         project().route().remember(stage("3a"), Route.State.GREEN);
         project().workbook().progress().put("stages.at", "3");
@@ -305,10 +274,14 @@ final class RoadTest {
     }
 
     @Test
-    void keepsSuchAReaderOnGuidedRaft() {
-        project().workbook().progress().put("stages.at", "8");
+    void leadsAReaderOfGuidedRaftToTheStagesOfRaft() {
+        check("3a", Route.State.GREEN);
+        Progress progress = project().workbook().progress();
+        progress.put("stages.road", "first");
+        progress.put("green.8a", "9f0e6c55");
+        progress.put("road.place", "8a");
 
-        assertThat(toy.learn()).contains("next: stage vote");
+        assertThat(toy.learn()).contains("1 of 4 stages", "next: stage elections");
     }
 
     @Test

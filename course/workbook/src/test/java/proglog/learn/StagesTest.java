@@ -72,8 +72,10 @@ final class StagesTest {
     }
 
     @Test
-    void tellsAReaderWhoStartsAChaptersTasksHowItsLessonBegins() {
-        assertThat(toy.learn("start", "3")).contains("the lesson begins with ./learn start sum\n");
+    void startsAChapterAtItsFirstStage() {
+        toy.learn("start", "pods");
+
+        assertThat(toy.learn("start", "3")).startsWith("0\n").contains("next: stage sum");
     }
 
     @Test

@@ -38,7 +38,7 @@ final class ToyStages {
 
     static ToyCourse in(Path root) throws IOException {
         ToyCourse toy = ToyCourse.in(root);
-        toy.write("ch03-toy/README.md", toy.read("ch03-toy/README.md") + LESSON);
+        toy.write("ch03-toy/README.md", LESSON);
         toy.write("course/stages/pom.xml", "");
         toy.write("course/stages/map.txt", MAP);
         toy.write("course/stages/src/Nothing.java", "");

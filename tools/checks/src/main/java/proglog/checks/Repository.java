@@ -49,11 +49,11 @@ public record Repository(Path root) {
         return pages;
     }
 
-    /// The pages `README.md` and `TASKS.md`: their commands are run, their code is compiled code.
+    /// The pages `README.md`: their commands are run, their code is compiled code.
     public List<MarkdownFile> readmes() throws IOException {
         return pages().stream()
                 .filter(page ->
-                        page.path().endsWith("README.md") || page.path().endsWith("TASKS.md"))
+                        page.path().endsWith("README.md"))
                 .toList();
     }
 

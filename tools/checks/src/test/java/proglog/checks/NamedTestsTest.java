@@ -31,11 +31,11 @@ final class NamedTestsTest {
         write(root.resolve("ch03/MainTest.java"), "void recovers() {}");
         write(root.resolve("ch03/FrameTest.java"), "void encodes() {}");
         write(
-                root.resolve("ch01/TASKS.md"),
+                root.resolve("ch01/README.md"),
                 "`MainTest.starts` `MainTest.recovers` `FrameTest.encodes` `FrameTest` `GoneTest`");
 
         assertThat(missing(new Repository(root)))
-                .containsExactly("ch01/TASKS.md: `MainTest.recovers`", "ch01/TASKS.md: `GoneTest`");
+                .containsExactly("ch01/README.md: `MainTest.recovers`", "ch01/README.md: `GoneTest`");
     }
 
     private static List<String> missing(Repository repository) throws IOException {

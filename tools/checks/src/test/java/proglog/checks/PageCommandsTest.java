@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The ```console blocks of the lessons, the tasks and the examples print what their pages say, in
+/// The ```console blocks of the lessons and the examples print what their pages say, in
 /// each of the [chosen shells][Shell#chosen].
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the READMEs' commands are for bash and zsh")
 @Tag("cluster")

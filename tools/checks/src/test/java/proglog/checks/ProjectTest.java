@@ -88,14 +88,15 @@ final class ProjectTest {
     }
 
     @Test
-    void takingAStageOfRaftLeavesTheOthersBlank() throws IOException, InterruptedException {
-        assertThat(learn("start", "8a")).startsWith("0\n");
-        assertThat(learn("solution", "8a", "--take")).startsWith("0\n");
+    void aPlantedBugFailsUntilItIsFixed() throws IOException, InterruptedException {
+        assertThat(learn("break", "list")).startsWith("0\n");
+        assertThat(learn("break", "list", "check")).startsWith("1\nstill wrong, in stage list");
 
-        assertThat(learn("check", "8"))
-                .startsWith("1\ngreen: stage guided-vote")
-                .contains("stage guided-election", "not written yet");
-        assertThat(learn("cluster")).startsWith("2\n").contains("needs your Raft");
+        Files.writeString(
+                home.resolve(LOG.replace("my-proglog", ".learn/broken/1")),
+                Files.readString(ROOT.resolve("ch01-http-log/stages/1a/MemoryLog.java")));
+
+        assertThat(learn("break", "list", "check")).startsWith("0\nfixed");
     }
 
     @Test

@@ -5,22 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
-/// Walks through all stages, up to a cluster on the reader's classes.
+/// Goes through all stages as a reader does, up to a cluster on the reader's classes: each next
+/// step is the command that the last one named. Instead of thinking, this reader takes the answers.
+///
+/// A walk is hundreds of commands. It fails when one of them stalls, which [Outcome] bounds, so the
+/// timeout of the whole is only a backstop.
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 @Tag("slow")
 @Tag("longest")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launchers are called as shell scripts")
-final class WalkTest extends Walk {
+final class WalkTest {
 
     // What the last part says of its runs.
     private static final Map<String, String> PREDICTIONS =
@@ -43,6 +54,27 @@ final class WalkTest extends Walk {
                     "{ann=-60, eve=60}");
 
     private static final Pattern STAGE = Pattern.compile("next: stage ([\\w-]+),");
+
+    private final Path root = Repository.enclosing().root();
+
+    @TempDir private Path folder;
+    private Map<String, String> environment = Map.of();
+
+    @BeforeEach
+    void prepare() throws IOException {
+        environment = new HashMap<>();
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("PROGLOG_LEARN", folder.resolve("reader").toString());
+        environment.put("PROGLOG_CLUSTER_DIR", folder.resolve("cluster").toString());
+        environment.put("PROGLOG_PORT", String.valueOf(FreePorts.firstOfARow()));
+    }
+
+    @AfterEach
+    void stop() throws IOException, InterruptedException {
+        if (Files.exists(folder.resolve("cluster"))) {
+            say("proglog", "down", "--delete");
+        }
+    }
 
     @Test
     void goesThroughTheStagesToTheCluster() throws IOException, InterruptedException {
@@ -88,7 +120,6 @@ final class WalkTest extends Walk {
                         "authority",
                         "counters",
                         "atomix-gossip",
-                        "guided-vote",
                         "atomix-raft",
                         "resolver",
                         "volumes")) {
@@ -118,21 +149,15 @@ final class WalkTest extends Walk {
         return said.contains("next: ./learn check") ? walkFrom(learn("check")) : said;
     }
 
-    // MyRaft is the starter in this project, so only guided Raft can elect a leader.
-    @Test
-    @Timeout(600)
-    void takesGuidedRaftToTheCluster() throws IOException, InterruptedException {
-        learn("new");
-        for (String stage : List.of("8a", "8b", "8c", "8d", "8e", "8f", "8g")) {
-            learn("solution", stage, "--take");
-            learn("check", stage);
-        }
+    private String learn(String... words) throws IOException, InterruptedException {
+        return say("learn", words);
+    }
 
-        assertThat(learn("cluster")).contains("your Raft elects the leader");
-        Path words = Files.writeString(folder.resolve("words"), "what I wrote\n");
-        say("proglog", "produce", words.toString());
-        learn("cluster", "kill", "0");
-        say("proglog", "produce", words.toString());
-        assertThat(say("proglog", "consume")).isEqualTo("what I wrote\n".repeat(2));
+    private String say(String script, String... words) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(root.resolve(script).toString()));
+        command.addAll(Arrays.asList(words));
+        Outcome outcome = Outcome.of(folder, environment, command);
+        assertThat(outcome.exitCode()).as(command + "\n" + outcome.printed()).isZero();
+        return outcome.printed();
     }
 }

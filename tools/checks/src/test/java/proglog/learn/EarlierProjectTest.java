@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The projects that earlier versions made get today's stages. That of commit cd478c48 has chapter
 /// 1 solved. That of commit 909aef46 has every model answer. Those of commits 92571253 and 58008a36
 /// are on the main road, and solved up to Raft. That of commit 49fcd708 has every model answer of
-/// the main road.
+/// the main road. All but that of commit 58008a36 have the files of guided Raft.
 @Tag("seconds")
 final class EarlierProjectTest {
 
@@ -45,7 +45,8 @@ final class EarlierProjectTest {
         }
         Project project =
                 Project.of(new Workbook(new Course(ROOT, reader), InstantSource.system()));
-        ProjectFiles before = project.files();
+        ProjectFiles guided = project.files().named(name -> name.contains("/java/proglog/raft/"));
+        ProjectFiles before = project.files().unlike(guided);
         Route route = project.route();
         List<Stage> newer = route.road().stages().stream().filter(route::isMissing).toList();
         List<Stage> green = route.stagesIn(Route.State.GREEN);
@@ -53,6 +54,8 @@ final class EarlierProjectTest {
         String said = learn("update");
 
         assertThat(project.files().texts()).containsAllEntriesOf(before.texts());
+        assertThat(project.files().having("proglog.Task").texts()).isEmpty();
+        assertThat(saved()).isEqualTo(guided);
         assertThat(newer).noneMatch(project.missingStages()::contains);
         assertThat(project.route().stagesIn(Route.State.GREEN)).isEqualTo(green);
         assertThat(newer).allSatisfy(stage -> assertThat(said).contains(stage.shortName()));
@@ -87,6 +90,12 @@ final class EarlierProjectTest {
 
         assertThat(programs.of(course.chapter(number), folder, List.of()))
                 .containsExactly("mylog." + name + ".Main");
+    }
+
+    private ProjectFiles saved() {
+        return Folders.list(reader.resolve(".learn/backups/project")).stream()
+                .map(backup -> ProjectFiles.read(backup, ""))
+                .reduce(ProjectFiles.NONE, ProjectFiles::with);
     }
 
     private String learn(String command) {

@@ -42,7 +42,7 @@ final class MapPicture {
         legend(
                 "full",
                 "full road: %s stages and about %s more".formatted(more.size(), map.time(more)));
-        legend("trip", "side trips; each chapter's numbered tasks are one, too");
+        legend("trip", "side trips");
         y += 20;
         List<Chapter> chapters = map.stages().stream().map(Stage::chapter).distinct().toList();
         chapters.stream().filter(chapter -> !chapter.followsTheExam()).forEach(this::chapter);

@@ -102,7 +102,7 @@ final class RungsTest {
     }
 
     private String count(ProjectFiles answer, boolean isSecure, int exitCode) {
-        int code = exam.countRungs(exam.compiled(answer), "-Dproglog.course.road=second", isSecure);
+        int code = exam.countRungs(exam.compiled(answer), isSecure);
         assertThat(code).as(printed.toString(UTF_8)).isEqualTo(exitCode);
         return printed.toString(UTF_8);
     }

@@ -34,14 +34,12 @@ record Branch(Process process, Path output) {
             Class<?> main, String name, Path directory, RealWorld.Charter charter, int deskPort)
             throws IOException {
         Path output = directory.resolve(name + ".txt");
-        String road = Workspace.isOnSecondRoad() ? "second" : "first";
         ProcessBuilder builder =
                 new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx512m",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
-                        "-Dproglog.course.road=" + road,
                         main.getName(),
                         WORD,
                         name,

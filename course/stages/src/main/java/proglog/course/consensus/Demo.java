@@ -37,26 +37,12 @@ public record Demo(
         Function<List<byte[]>, Bytes> command,
         BiFunction<Consensus<Long>, Log, Log> replicated) {
 
-    private static final List<String> STAGES =
-            List.of("8a", "8b", "8c", "8d", "8e", "8f", "8g", "8h", "8i");
-    private static final List<String> NAMES =
-            List.of(
-                    "guided-vote",
-                    "guided-election",
-                    "guided-entries",
-                    "guided-repair",
-                    "guided-commit",
-                    "guided-partition",
-                    "guided-snapshot",
-                    "state-machine",
-                    "replicated-log");
     private static final String USAGE =
             """
             usage: ./learn run 8                    the scene of the last stage that is written
-                   ./learn run 8 state-machine      the scene of that stage, or of a guided one
+                   ./learn run 8 state-machine      the scene of that stage
                    ./learn run 8 cluster            three processes on your Raft, and a prompt
-                   ./learn run 8 jraft              three nodes on SOFAJRaft; course: on your Raft
-                   ./learn run 8 simulate [SEEDS]   guided Raft in the simulator: 7, or 0..9999\
+                   ./learn run 8 jraft              three nodes on SOFAJRaft; course: on your Raft\
             """;
 
     /// Opens a log in a folder, which exists.
@@ -68,19 +54,12 @@ public record Demo(
 
     /// Shows what the arguments of `./learn run 8` ask for. Exits if they are not understood.
     public void run(String... arguments) throws IOException {
-        List<String> words =
-                Stream.of(arguments)
-                        .map(word -> NAMES.contains(word) ? STAGES.get(NAMES.indexOf(word)) : word)
-                        .toList();
-        if (!words.isEmpty() && words.getFirst().equals("simulate")) {
-            proglog.raft.sim.Main.main(words.stream().skip(1).toArray(String[]::new));
-            return;
-        }
-        switch (String.join(" ", words)) {
+        List<String> words = List.of(arguments);
+switch (String.join(" ", words)) {
             case "" -> showTheLast();
-            case "jraft", "8i jraft" -> cluster(EngineKind.JRAFT);
-            case "course", "8i course", "8i" -> cluster(EngineKind.COURSE);
-            case String stage when STAGES.contains(stage) -> scene(stage).forEach(IO::println);
+            case "jraft", "replicated-log jraft", "8i jraft" -> cluster(EngineKind.JRAFT);
+            case "course", "replicated-log course", "replicated-log", "8i course", "8i" -> cluster(EngineKind.COURSE);
+            case "state-machine", "8h" -> restart().forEach(IO::println);
             case "cluster" -> ClusterShell.run("mylog.consensus.Main", Map.of());
             case String _ when words.size() == 3 && words.getFirst().equals("node") ->
                     ServingNode.run(
@@ -99,44 +78,30 @@ public record Demo(
     }
 
     private void showTheLast() throws IOException {
-        for (String stage : STAGES.reversed()) {
-            Optional<List<String>> scene = ifWritten(stage);
-            if (scene.isPresent() && stage.equals("8i")) {
-                cluster(
-                        Workspace.isOnSecondRoad() || ifWritten("8g").isPresent()
-                                ? EngineKind.COURSE
-                                : EngineKind.JRAFT);
-                return;
-            } else if (scene.isPresent()) {
-                IO.println("stage " + NAMES.get(STAGES.indexOf(stage)));
-                scene.get().forEach(IO::println);
-                return;
-            }
+        if (hasReplicatedLog()) {
+            cluster(EngineKind.COURSE);
+            return;
         }
-        IO.println(
-                "there is nothing to show before stage state-machine or guided-vote is written;"
-                        + " ./learn run elections shows your own Raft\n"
-                        + USAGE);
-    }
-
-    private Optional<List<String>> ifWritten(String stage) throws IOException {
         try {
-            return Optional.of(scene(stage));
+            List<String> scene = restart();
+            IO.println("stage state-machine");
+            scene.forEach(IO::println);
         } catch (UnsupportedOperationException _) {
-            return Optional.empty();
+            IO.println(
+                    "there is nothing to show before stage state-machine is written;"
+                            + " ./learn run elections shows your own Raft\n"
+                            + USAGE);
         }
     }
 
-    private List<String> scene(String stage) throws IOException {
-        return switch (stage) {
-            case "8h" -> restart();
-            case "8i" -> { // the cluster prints as it goes; this only finds out whether it can
-                var raft = new ScriptedRaft(_ -> CompletableFuture.completedFuture(0L));
-                replicated.apply(raft, new ListLog()).append(Values.of("red"));
-                yield List.of();
-            }
-            default -> Scenes.of(stage);
-        };
+    private boolean hasReplicatedLog() throws IOException {
+        try {
+            var raft = new ScriptedRaft(_ -> CompletableFuture.completedFuture(0L));
+            replicated.apply(raft, new ListLog()).append(Values.of("red"));
+            return true;
+        } catch (UnsupportedOperationException _) { // the starter's method
+            return false;
+        }
     }
 
     private List<String> restart() throws IOException {

@@ -26,7 +26,6 @@ public final class Image {
     /// The system property by which a check gives its own image to the reader's test.
     static final String GIVEN = "mylog.image";
 
-    private static final String ROAD = "proglog.course.road";
     private static final int LIMIT_MINUTES = 10; // a first build downloads the base image
     private static final Pattern FOR_TESTS =
             Pattern.compile(
@@ -104,28 +103,15 @@ public final class Image {
         lines.putValue("Main-Class", main.getName());
         lines.putValue("Class-Path", String.join(" ", names));
         lines.putValue("Enable-Native-Access", "ALL-UNNAMED");
-        try (var jar =
-                new JarOutputStream(Files.newOutputStream(app.resolve("mylog.jar")), manifest)) {
-            jar.putNextEntry(new ZipEntry(ROAD));
-            jar.write(System.getProperty(ROAD, "").getBytes(UTF_8));
-        }
-    }
+        new JarOutputStream(Files.newOutputStream(app.resolve("mylog.jar")), manifest).close();
+}
 
-    private static void jar(String... arguments) throws IOException {
+private static void jar(String... arguments) throws IOException {
         List<String> all = new ArrayList<>(List.of("--create"));
         all.addAll(List.of(arguments));
         ToolProvider jar = ToolProvider.findFirst("jar").orElseThrow();
         if (jar.run(System.out, System.err, all.toArray(String[]::new)) != 0) {
             throw new IOException("jar has failed with " + all);
-        }
-    }
-
-    /// In a container, chooses the Raft that was the reader's when the image was built.
-    static void recallRoad() throws IOException {
-        try (InputStream noted = Image.class.getResourceAsStream("/" + ROAD)) {
-            if (noted != null) {
-                System.setProperty(ROAD, new String(noted.readAllBytes(), UTF_8));
-            }
         }
     }
 

@@ -19,6 +19,7 @@ import org.testcontainers.images.builder.Transferable;
 import proglog.course.Checks;
 import proglog.course.Client;
 import proglog.course.ClientConfig;
+import proglog.course.ReadersRaft;
 import proglog.course.Steps;
 
 /// Stage image: the reader's image keeps its log on a volume, is not root, and drains on SIGTERM.
@@ -111,9 +112,9 @@ public abstract class ImageChecks {
                     node.getLogs()
                             .matches(
                                     "(?s).* runs (%s|jraft|atomix).*"
-                                            .formatted(PodProcess.ownRaft())),
-                    "The node does not run the Raft of your road.",
-                    "Start app/mylog.jar, which notes the road.");
+                                            .formatted(ReadersRaft.NAME)),
+                    "The node does not run your Raft.",
+                    "Start app/mylog.jar.");
             Wait.forHttp("/ready").forPort(8403).waitUntilReady(node);
             story.step("it is ready, and docker stop sends SIGTERM");
             Image.run("docker", "stop", "-t", "20", node.getContainerId());

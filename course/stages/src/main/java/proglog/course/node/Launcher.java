@@ -19,18 +19,17 @@ public final class Launcher {
 
     private static final String USAGE =
             """
-            usage: ./learn run 10 [single | kills] [jraft | scratch] | pod | trace | image [name:tag] | k8s
+            usage: ./learn run 10 [single | kills] [jraft] | pod | trace | image [name:tag] | k8s
               (nothing)  three nodes, until Ctrl-C
               single     one node, until Ctrl-C
               kills      kills nodes under load, then compares their logs with what was acknowledged
-              scratch    your Raft from an empty class, whichever road you are on
               jraft      SOFAJRaft in the place of your Raft
               pod        one node with TLS and probes (stage secure-node), until Ctrl-C
               trace      follows one append through three secure nodes (stage cluster-trace)
               image      builds the image of your Dockerfile (stage image), by default as mylog:1
               k8s        plays your manifests (stage volumes) in a model of Kubernetes\
             """;
-    private static final Set<String> WORDS = Set.of("single", "kills", "jraft", "scratch");
+    private static final Set<String> WORDS = Set.of("single", "kills", "jraft");
     private static final Path DATA = Path.of("data");
     private static final int LEADER_KILLS = 3;
     private static final int HIGHEST_PORT = 65_500;
@@ -67,7 +66,7 @@ public final class Launcher {
         }
         if (!WORDS.containsAll(words)
                 || words.containsAll(List.of("single", "kills"))
-                || words.containsAll(List.of("jraft", "scratch"))) {
+                ) {
             System.err.println(USAGE);
             return 2;
         }
@@ -120,9 +119,6 @@ public final class Launcher {
     }
 
     private int run(List<String> words, Function<ClientConfig, Client> clients) {
-        if (words.contains("scratch")) {
-            System.setProperty("proglog.course.road", "second");
-        }
         EngineKind engine = words.contains("jraft") ? EngineKind.JRAFT : EngineKind.COURSE;
         try {
             return words.contains("kills")

@@ -20,6 +20,7 @@ import proglog.consensus.EngineKind;
 import proglog.course.Engines;
 import proglog.course.GossipNode;
 import proglog.course.NodeConfig;
+import proglog.course.ReadersRaft;
 import proglog.course.Workspace;
 import proglog.course.observability.LocalTelemetry;
 
@@ -60,7 +61,6 @@ public record PodProcess(
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         System.setProperty("networkaddress.cache.ttl", "1");
         try {
-            Image.recallRoad();
             serve(setting("NAME", System.getenv().getOrDefault("HOSTNAME", "localhost")));
         } catch (IOException | InterruptedException | RuntimeException failure) {
             System.err.print("the node cannot start: ");
@@ -72,10 +72,6 @@ public record PodProcess(
     private static String setting(String name, String otherwise) {
         String value = System.getenv().getOrDefault("MYLOG_" + name, "").strip();
         return value.isEmpty() ? System.getProperty("MYLOG_" + name, otherwise) : value;
-    }
-
-    static String ownRaft() {
-        return Workspace.isOnSecondRoad() ? "mylog.raft.MyRaft" : "proglog.raft.Raft";
     }
 
     private static String host(String name) {
@@ -140,7 +136,7 @@ public record PodProcess(
         if (!isAlone) {
             reconcile(self, peers, node.raft(), admin);
         }
-        System.out.println(name + " runs " + (kind == EngineKind.COURSE ? ownRaft() : kind));
+        System.out.println(name + " runs " + (kind == EngineKind.COURSE ? ReadersRaft.NAME : kind));
         System.out.println(name + " has the admin port " + ADMIN);
         System.out.println(name + " serves clients at " + self.rpcAddress());
         System.err.println("Raft has stopped: " + node.failure().join());

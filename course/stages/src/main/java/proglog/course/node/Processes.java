@@ -70,9 +70,8 @@ final class Processes implements Nodes, AutoCloseable {
 
     /// The same for a `main` of the course, on the class path of the class `readers`.
     static Processes open(Class<?> main, Class<?> readers, Layout layout) throws IOException {
-        String road = "-Dproglog.course.road=" + System.getProperty("proglog.course.road");
         return open(
-                new NodeProgram(main.getName(), Workspace.classPath(readers), List.of(road)),
+                new NodeProgram(main.getName(), Workspace.classPath(readers), List.of()),
                 layout);
     }
 

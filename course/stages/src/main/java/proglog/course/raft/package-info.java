@@ -1,5 +1,5 @@
-/// The checks of Raft from an empty class. The rules and the stories are those of the simulator in
-/// `proglog.raft.sim`, which also serves stages 8a to 8g.
+/// The checks of the reader's Raft. The rules and the stories are those of the simulator in
+/// `proglog.raft.sim`.
 @NullMarked
 package proglog.course.raft;
 

@@ -29,10 +29,9 @@ final class ResultLines implements TestExecutionListener {
 
     private final String trial;
     private final PrintWriter results;
-    private final Consumer<Throwable> afterAFailure;
-    private final Map<TestIdentifier, GuidedWatch> watches = new ConcurrentHashMap<>();
+    private final Runnable afterAFailure;
 
-    ResultLines(String trial, PrintWriter results, Consumer<Throwable> afterAFailure) {
+    ResultLines(String trial, PrintWriter results, Runnable afterAFailure) {
         this.trial = trial;
         this.results = results;
         this.afterAFailure = afterAFailure;
@@ -42,22 +41,18 @@ final class ResultLines implements TestExecutionListener {
     public void executionStarted(TestIdentifier test) {
         if (test.isTest()) {
             write("begin", test, "");
-            String inClass = test.getSource().map(ResultLines::inClass).orElse("");
-            GuidedWatch.start(inClass, GuidedWatch.PATIENCE_SECONDS)
-                    .ifPresent(watch -> watches.put(test, watch));
-        }
-    }
+}
+}
 
-    @Override
+@Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         boolean isFailed = result.getStatus() == TestExecutionResult.Status.FAILED;
-        var stall = Optional.ofNullable(watches.remove(test)).flatMap(GuidedWatch::stop);
         if (isFailed) {
             Throwable failure =
-                    stall.or(result::getThrowable)
+                    result.getThrowable()
                             .orElseGet(() -> new AssertionError("no reason given"));
             write("failed", test, "\t" + describe(failure));
-            afterAFailure.accept(failure);
+            afterAFailure.run();
         } else if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
             boolean isOptional = test.getTags().contains(TestTag.create("optional"));
             String reason = result.getThrowable().map(Throwable::getMessage).orElse("");
@@ -104,8 +99,7 @@ final class ResultLines implements TestExecutionListener {
                         .limit(MOST_CAUSES)
                         .toList();
         // Causes first: that of a time-out says where the test was, that of a story what the
-        // reader's
-        // code threw.
+        // reader's code threw.
         String frames =
                 chain.reversed().stream()
                         .flatMap(cause -> Arrays.stream(cause.getStackTrace()))

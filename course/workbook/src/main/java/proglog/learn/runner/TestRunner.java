@@ -3,8 +3,11 @@ package proglog.learn.runner;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.launcher.TagFilter.includeTags;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,13 +27,12 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /// Runs the trials of a file, one after the other, and writes what came of each test.
 ///
-/// A line of the file is a trial: its name, classes to put before all others, test classes, a tag
-/// and a method to choose among their tests, and whether one of them is to fail; then system
-/// properties. Tabs stand between them, and `-` for nothing.
+/// A line of the file is a trial: its name, its own folders of classes, test classes, a tag
+/// expression to choose among their tests, and then system properties. Tabs stand between them, and
+/// `-` for no folders. A trial ends at its first failure.
 public final class TestRunner {
 
     private static final String NOTHING = "-";
-    private static final String TIMEOUT = "junit.jupiter.execution.timeout.";
 
     private TestRunner() {}
 
@@ -51,22 +53,17 @@ public final class TestRunner {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         List<String[]> properties =
-                trial.stream().skip(6).map(flag -> flag.substring(2).split("=", 2)).toList();
+                trial.stream().skip(4).map(flag -> flag.substring(2).split("=", 2)).toList();
         properties.forEach(property -> System.setProperty(property[0], property[1]));
-        try (VariantLoader loader = VariantLoader.of(trial.get(1), before)) {
+        try (var loader = new URLClassLoader(folders(trial.get(1)), before)) {
             thread.setContextClassLoader(loader);
             CancellationToken token = CancellationToken.create();
             ResultLines lines =
                     new ResultLines(
                             trial.get(0),
                             results,
-                            failure -> {
-                                // What goes on for ever slows the other tests down.
-                                if (isToFail(trial) || failure instanceof TimeoutException) {
-                                    token.cancel();
-                                }
-                            });
-            LauncherExecutionRequest request =
+                            token::cancel);
+LauncherExecutionRequest request =
                     LauncherExecutionRequestBuilder.request(request(trial, loader))
                             .listeners(lines)
                             .cancellationToken(token)
@@ -78,8 +75,14 @@ public final class TestRunner {
         }
     }
 
-    private static boolean isToFail(List<String> trial) {
-        return Boolean.parseBoolean(trial.get(5));
+    private static URL[] folders(String variant) throws IOException {
+        List<URL> folders = new ArrayList<>();
+        if (!variant.equals(NOTHING)) {
+            for (String folder : variant.split(File.pathSeparator, -1)) {
+                folders.add(Path.of(folder).toUri().toURL());
+            }
+        }
+        return folders.toArray(URL[]::new);
     }
 
     private static LauncherDiscoveryRequest request(List<String> trial, ClassLoader loader) {
@@ -89,28 +92,6 @@ public final class TestRunner {
                 classes.add(selectClass(loader, test));
             }
         }
-        LauncherDiscoveryRequestBuilder request =
-                LauncherDiscoveryRequestBuilder.request().selectors(classes);
-        request.filters(includeTags(trial.get(3)));
-        if (!trial.get(4).equals(NOTHING)) {
-            request.filters(named(trial.get(4)));
-        }
-        if (isToFail(trial)) { // whatever it waits for will not come; its thread is left behind
-            request.configurationParameter(
-                            TIMEOUT + "testable.method.default",
-                            System.getProperty("proglog.learn.timeout", "5 s"))
-                    .configurationParameter(TIMEOUT + "thread.mode.default", "SEPARATE_THREAD");
-        }
-        return request.build();
-    }
-
-    private static PostDiscoveryFilter named(String method) {
-        return test ->
-                FilterResult.includedIf(
-                        test.getSource()
-                                .filter(MethodSource.class::isInstance)
-                                .map(MethodSource.class::cast)
-                                .map(source -> source.getMethodName().equals(method))
-                                .orElse(false));
+        return LauncherDiscoveryRequestBuilder.request().selectors(classes).filters(includeTags(trial.get(3))).build();
     }
 }

@@ -71,7 +71,6 @@ final class BookTest {
                         "index.html",
                         "ch03-storage/index.html",
                         "ch08-consensus/index.html",
-                        "ch08-consensus/tasks/TASKS.html",
                         "docs/architecture.html",
                         "docs/index.html",
                         "docs/explanations/performance.html",

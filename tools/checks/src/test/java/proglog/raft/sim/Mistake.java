@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 
 /// A method of Raft with a classic mistake. Immutable.
 ///
-/// It is a file that says in its head what it `breaks` and which class it is `in`: a wrong answer
-/// to a task, in the folder `mutants`, or one of the folder `mistakes`.
+/// It is a file that says in its head what it `breaks` and which class it is `in`.
 ///
 /// @param name says what the method does wrong
 /// @param type the class it belongs to
@@ -22,30 +21,21 @@ import java.util.stream.Stream;
 record Mistake(String name, String type, List<String> breaks, String method) {
 
     private static final Path CHAPTER = Path.of("../../ch08-consensus");
-    private static final List<Path> FOLDERS =
-            List.of(
-                    CHAPTER.resolve("tasks/mutants"),
-                    Path.of("src/test/resources/proglog/raft/mistakes"));
-    private static final List<Path> SOURCES =
+    private static final Path FOLDER = Path.of("src/test/resources/proglog/raft/mistakes");
+private static final List<Path> SOURCES =
             List.of(
                     CHAPTER.resolve("src/main/java/proglog/raft"),
                     CHAPTER.resolve("src/main/support/proglog/raft"));
     private static final Pattern FORM =
-            Pattern.compile("(?:// .+\n)*?// breaks: (.+)\n// in: (\\w+)\n([^{]+\\{(?s:.*))");
+            Pattern.compile("// breaks: (.+)\n// in: (\\w+)\n([^{]+\\{(?s:.*))");
 
     static List<Mistake> all() throws IOException {
-        List<Mistake> all = new ArrayList<>();
-        for (Path folder : FOLDERS) {
-            try (Stream<Path> files = Files.list(folder)) {
-                files.sorted()
-                        .filter(file -> text(file).contains("// breaks: "))
-                        .forEach(file -> all.add(read(file)));
-            }
-        }
-        return all;
-    }
+        try (Stream<Path> files = Files.list(FOLDER)) {
+return files.sorted().map(Mistake::read).toList();
+}
+}
 
-    private static Mistake read(Path file) {
+private static Mistake read(Path file) {
         String name = file.getFileName().toString().replace(".java", "").replace('-', ' ');
         Matcher form = matched(FORM, text(file));
         return new Mistake(name, form.group(2), List.of(form.group(1).split(", ")), form.group(3));

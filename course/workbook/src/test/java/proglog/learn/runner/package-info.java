@@ -1,4 +1,0 @@
-@NullMarked
-package proglog.learn.runner;
-
-import org.jspecify.annotations.NullMarked;

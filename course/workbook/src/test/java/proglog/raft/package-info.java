@@ -1,5 +1,0 @@
-/// Stands in for a reader's guided Raft.
-@NullMarked
-package proglog.raft;
-
-import org.jspecify.annotations.NullMarked;
