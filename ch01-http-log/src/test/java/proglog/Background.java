@@ -19,7 +19,7 @@ public final class Background<T> implements AutoCloseable {
     // less time, and set the property: an interrupt does not end a wait for a condition.
     private static final Duration TIMEOUT =
             Duration.ofSeconds(Long.getLong("proglog.test.patience", 90));
-    private static final Duration TASK_TIMEOUT =
+    private static final Duration SHORT_TIMEOUT =
             Duration.ofSeconds(Math.min(25, TIMEOUT.toSeconds()));
     private static final long SHORTEST_PAUSE = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long USUAL_PAUSE = TimeUnit.MILLISECONDS.toNanos(5);
@@ -45,9 +45,9 @@ public final class Background<T> implements AutoCloseable {
         until(condition, TIMEOUT, "it did not happen within " + TIMEOUT);
     }
 
-    /// The same for the test of a task: `otherwise` tells a reader what is wrong.
+    /// The same for a shorter wait, whose failure says `otherwise`.
     public static void until(BooleanSupplier condition, String otherwise) {
-        until(condition, TASK_TIMEOUT, otherwise);
+        until(condition, SHORT_TIMEOUT, otherwise);
     }
 
     private static void until(BooleanSupplier condition, Duration timeout, String otherwise) {

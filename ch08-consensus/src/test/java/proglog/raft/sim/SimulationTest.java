@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Raft keeps its promises in clusters in which everything goes wrong. The first seeds are among
-/// the tests of the tasks.
+/// `ServerRulesTest` and `SnapshotTest`.
 final class SimulationTest {
 
     @Test
