@@ -47,8 +47,7 @@ final class FollowTest {
     void refusesToFollowAClosedLog() {
         log.close();
 
-        assertThatThrownBy(() -> log.follow(0))
-                .isInstanceOf(LogUnavailableException.class);
+        assertThatThrownBy(() -> log.follow(0)).isInstanceOf(LogUnavailableException.class);
     }
 
     @Test

@@ -50,8 +50,7 @@ final class ReadTest {
         assertThatThrownBy(() -> log.read(1))
                 .isInstanceOf(OffsetOutOfRangeException.class)
                 .hasMessage("offset 1 is outside [0, 1)");
-        assertThatThrownBy(() -> log.read(-1))
-                .hasMessage("offset -1 is outside [0, 1)");
+        assertThatThrownBy(() -> log.read(-1)).hasMessage("offset -1 is outside [0, 1)");
     }
 
     @Test
@@ -59,7 +58,6 @@ final class ReadTest {
         log.append(Bytes.utf8("a"));
         log.close();
 
-        assertThatThrownBy(() -> log.read(0))
-                .isInstanceOf(LogUnavailableException.class);
+        assertThatThrownBy(() -> log.read(0)).isInstanceOf(LogUnavailableException.class);
     }
 }

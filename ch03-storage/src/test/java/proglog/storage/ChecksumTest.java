@@ -72,8 +72,7 @@ final class ChecksumTest {
 
     @Test
     void isAnotherOneForAnotherLog() {
-        assertThat(new Checksum(LOG_ID + 1).of(frame, 0))
-                .isNotEqualTo(checksum.of(frame, 0));
+        assertThat(new Checksum(LOG_ID + 1).of(frame, 0)).isNotEqualTo(checksum.of(frame, 0));
     }
 
     @Test

@@ -155,8 +155,7 @@ final class FailingDiskTest {
                     .hasMessage("nothing was appended: Too many open files");
 
             assertThat(next)
-                    .as(
-                            "the file of a failed roll is deleted: set `unfinished`")
+                    .as("the file of a failed roll is deleted: set `unfinished`")
                     .doesNotExist();
             LogFixture.append(log, "b");
 

@@ -115,8 +115,7 @@ final class FrameEncoderTest {
         try (Segment segment = create()) {
             encode(segment, 0, LogFixture.batch("a"), large, LogFixture.batch("b"));
 
-            assertThat(frames(segment).stream().map(Frame::count))
-                    .containsExactly(1, 1, 1);
+            assertThat(frames(segment).stream().map(Frame::count)).containsExactly(1, 1, 1);
         }
     }
 
@@ -139,8 +138,7 @@ final class FrameEncoderTest {
                 }
             }
             assertThat(found.equals(values))
-                    .withFailMessage(
-                            "the frames do not have the values that were added")
+                    .withFailMessage("the frames do not have the values that were added")
                     .isTrue();
             assertThat(segment.read(16 + 602).value().length()).isEqualTo(300_000);
         }

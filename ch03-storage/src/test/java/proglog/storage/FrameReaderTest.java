@@ -54,8 +54,7 @@ final class FrameReaderTest {
 
         for (int i = 0; i < sizes.length; i++) {
             Frame frame = reader.next(store.size(), i);
-            assertThat(frame.record(frame.find(i), i).value().length())
-                    .isEqualTo(sizes[i]);
+            assertThat(frame.record(frame.find(i), i).value().length()).isEqualTo(sizes[i]);
         }
     }
 
@@ -71,8 +70,7 @@ final class FrameReaderTest {
             reader.next(store.size(), i);
         }
 
-        assertThat(first.record(first.find(0), 0).value().toUtf8())
-                .isEqualTo("0".repeat(3000));
+        assertThat(first.record(first.find(0), 0).value().toUtf8()).isEqualTo("0".repeat(3000));
     }
 
     @Test

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// After a crash at any step of a truncation, the log can be opened. Some of the records
-/// to delete may still be there, but there is no gap, and no other record is missing.
+/// After a crash at any step of a truncation, the log can be opened. Some of the records to delete
+/// may still be there, but there is no gap, and no other record is missing.
 ///
 /// The test copies the files before each disk operation: a process that is killed there leaves
 /// these files.

@@ -43,9 +43,7 @@ final class SegmentsTest {
     void findsTheSegmentOfAnOffset() {
         long[] bases = {10, 10, 10, 13, 13, 13, 13, 13, 13, 13, 20, 20, 20};
         for (int i = 0; i < bases.length; i++) {
-            assertThat(segments.holding(10 + i).base())
-                    .as("offset %s", 10 + i)
-                    .isEqualTo(bases[i]);
+            assertThat(segments.holding(10 + i).base()).as("offset %s", 10 + i).isEqualTo(bases[i]);
         }
         assertThat(segments.holding(-1).base()).isEqualTo(10);
         assertThat(segments.holding(Long.MAX_VALUE).base()).isEqualTo(20);

@@ -22,8 +22,7 @@ import proglog.v1.ConsumeResponse;
 import proglog.v1.LogGrpc;
 import proglog.v1.RecordBatch;
 
-/// [FollowStream#pump]. It sends the records from an offset on until the client ends the
-/// call.
+/// [FollowStream#pump]. It sends the records from an offset on until the client ends the call.
 final class ConsumeStreamTest {
 
     private static final String EACH_RECORD =

@@ -41,8 +41,7 @@ final class ConsumeTest {
 
         assertThat(found.getValue().toStringUtf8()).isEqualTo("b");
         assertThat(found.getOffset()).isEqualTo(1);
-        assertThat(Instant.EPOCH.plusNanos(found.getAppendTimeUnixNanos()))
-                .isEqualTo(second);
+        assertThat(Instant.EPOCH.plusNanos(found.getAppendTimeUnixNanos())).isEqualTo(second);
     }
 
     @Test
@@ -90,8 +89,7 @@ final class ConsumeTest {
                         StatusRuntimeException.class,
                         failure -> {
                             assertThat(failure.getStatus().getCode()).isEqualTo(code);
-                            assertThat(failure.getStatus().getDescription())
-                                    .isEqualTo(description);
+                            assertThat(failure.getStatus().getDescription()).isEqualTo(description);
                         });
     }
 

@@ -13,8 +13,8 @@ import proglog.Bytes;
 import proglog.Deadline;
 import proglog.InMemoryLog;
 
-/// [FollowStream#pump]. A client that stops reading costs the server little memory, and
-/// loses no record.
+/// [FollowStream#pump]. A client that stops reading costs the server little memory, and loses no
+/// record.
 final class FlowControlTest {
 
     private static final int VALUE_BYTES = 1000;

@@ -7,8 +7,7 @@ import proglog.CommitLog;
 import proglog.CommitLogContract;
 import proglog.InMemoryLog;
 
-/// [RemoteLog#append]. A remote log, called over a real socket, keeps the contract of
-/// every log.
+/// [RemoteLog#append]. A remote log, called over a real socket, keeps the contract of every log.
 final class RemoteLogTest implements CommitLogContract {
 
     private final Loopback loopback = new Loopback();

@@ -37,8 +37,7 @@ final class StatusesTest {
     @ParameterizedTest
     @MethodSource("failures")
     void haveACodeForEachFailure(Case one) {
-        assertThat(Statuses.of(one.failure()).getStatus().getCode())
-                .isEqualTo(one.code());
+        assertThat(Statuses.of(one.failure()).getStatus().getCode()).isEqualTo(one.code());
     }
 
     @ParameterizedTest
@@ -67,8 +66,7 @@ final class StatusesTest {
         var failed = new OutcomeUnknownException("data/0.store", new IOException("disk"));
 
         for (CommitLogException failure : new CommitLogException[] {damaged, failed}) {
-            assertThat(Statuses.of(failure).getStatus().getDescription())
-                    .doesNotContain("store");
+            assertThat(Statuses.of(failure).getStatus().getDescription()).doesNotContain("store");
         }
     }
 

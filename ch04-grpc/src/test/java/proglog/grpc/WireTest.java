@@ -37,8 +37,7 @@ final class WireTest {
                                 .addValues(utf8("c"))
                                 .build());
 
-        assertThat(batch.values())
-                .containsExactly(Bytes.utf8("a"), Bytes.EMPTY, Bytes.utf8("c"));
+        assertThat(batch.values()).containsExactly(Bytes.utf8("a"), Bytes.EMPTY, Bytes.utf8("c"));
     }
 
     @Test
@@ -50,8 +49,7 @@ final class WireTest {
                         .setSequence(3)
                         .build();
 
-        assertThat(Wire.batch(request).sequence())
-                .isEqualTo(new ProducerSequence(-7, 3));
+        assertThat(Wire.batch(request).sequence()).isEqualTo(new ProducerSequence(-7, 3));
     }
 
     @Test

@@ -50,8 +50,7 @@ final class AuthorizationTest {
 
         service.start(call);
 
-        assertThat(call.end())
-                .isEqualTo("PERMISSION_DENIED: " + method + " is open to no one");
+        assertThat(call.end()).isEqualTo("PERMISSION_DENIED: " + method + " is open to no one");
         assertThat(service.wasReached()).as("whether a denied call reached the service").isFalse();
     }
 

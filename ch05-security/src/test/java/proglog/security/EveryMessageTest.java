@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.LoggedLines;
 
-/// [GuardedCall#sendMessage] and [GuardedListener#onMessage]. What happens to a call when
-/// the rules change while it is open.
+/// [GuardedCall#sendMessage] and [GuardedListener#onMessage]. What happens to a call when the rules
+/// change while it is open.
 final class EveryMessageTest {
 
     private static final String DENIED_PRODUCE =

@@ -50,9 +50,7 @@ final class SubjectTest {
     void printsAnyNameOnOneLine() {
         assertThat(new Subject("a\nb\r\u001b[31m\u2028\u202e\"\\c\u00e9"))
                 .hasToString("a\\u{a}b\\u{d}\\u{1b}[31m\\u{2028}\\u{202e}\\\"\\\\c\u00e9");
-        assertThat(new Subject("x".repeat(5000)).toString())
-                .hasSize(515)
-                .endsWith("x...");
+        assertThat(new Subject("x".repeat(5000)).toString()).hasSize(515).endsWith("x...");
     }
 
     @Test

@@ -16,8 +16,8 @@ import proglog.Background;
 import proglog.LogUnavailableException;
 import proglog.observability.HealthReport.Finding;
 
-/// [Health#ready] and [Health#tell]. When a process is live, when it is ready, and what a
-/// check does that throws or hangs.
+/// [Health#ready] and [Health#tell]. When a process is live, when it is ready, and what a check
+/// does that throws or hangs.
 final class HealthTest {
 
     private static final Finding SERVING = new Finding("server", "");
@@ -32,8 +32,7 @@ final class HealthTest {
     @Test
     void isLiveButNotReadyBeforeItHasStarted() {
         assertThat(health.live().holds()).as("whether it is live").isTrue();
-        assertThat(health.ready().checks())
-                .containsExactly(new Finding("server", "starting"));
+        assertThat(health.ready().checks()).containsExactly(new Finding("server", "starting"));
 
         health.started();
 
@@ -47,8 +46,7 @@ final class HealthTest {
 
         health.stopping();
 
-        assertThat(health.ready().checks())
-                .containsExactly(new Finding("server", "stopping"));
+        assertThat(health.ready().checks()).containsExactly(new Finding("server", "stopping"));
         assertThat(health.live().holds()).as("whether it is live").isTrue();
     }
 
@@ -68,8 +66,7 @@ final class HealthTest {
     void aLiveCheckCountsForReadyToo() {
         health.addLive("threads", () -> Optional.of("none left")).started();
 
-        assertThat(health.live().checks())
-                .containsExactly(new Finding("threads", "none left"));
+        assertThat(health.live().checks()).containsExactly(new Finding("threads", "none left"));
         assertThat(health.ready().holds()).as("whether it is ready").isFalse();
     }
 

@@ -45,8 +45,7 @@ final class LogSpansTest {
                         });
 
         assertThat(only().getSpanId()).isEqualTo(inside);
-        assertThat(only().getAttributes().get(AttributeKey.longKey("proglog.offset")))
-                .isEqualTo(7);
+        assertThat(only().getAttributes().get(AttributeKey.longKey("proglog.offset"))).isEqualTo(7);
         assertThat(Span.current().getSpanContext().isValid())
                 .as("whether a span is still current")
                 .isFalse();

@@ -26,8 +26,8 @@ import proglog.LogCursor;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 
-/// [MeteredLog#timed] and [MeteredLog#counted]. A metered log keeps the contract of every
-/// log, and measures its operations.
+/// [MeteredLog#timed] and [MeteredLog#counted]. A metered log keeps the contract of every log, and
+/// measures its operations.
 final class MeteredLogTest implements CommitLogContract {
 
     private final Observed observed = Observed.everything();

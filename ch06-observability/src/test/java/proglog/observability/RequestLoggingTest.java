@@ -90,8 +90,7 @@ final class RequestLoggingTest {
         try (CommitLog remote = remote(Duration.ZERO);
                 LogCursor cursor = remote.follow(0)) {
             cursor.next();
-            assertThat(logged.lines())
-                    .noneMatch(line -> line.contains("ConsumeStream"));
+            assertThat(logged.lines()).noneMatch(line -> line.contains("ConsumeStream"));
         }
 
         Background.until(

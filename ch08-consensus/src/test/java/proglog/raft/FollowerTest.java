@@ -70,11 +70,11 @@ final class FollowerTest {
 
         new Follower(state).accept(request);
 
-            assertThat(answerTo("a", state))
-                    .as("b's log has the terms 1 2, and a sends %s; b's answer", what)
-                    .usingRecursiveComparison()
-                    .ignoringFields("matchIndex") // LogRepairTest has it
-                    .isEqualTo(new AppendEntries.Reply(4, "b", false, 0, CALL));
+        assertThat(answerTo("a", state))
+                .as("b's log has the terms 1 2, and a sends %s; b's answer", what)
+                .usingRecursiveComparison()
+                .ignoringFields("matchIndex") // LogRepairTest has it
+                .isEqualTo(new AppendEntries.Reply(4, "b", false, 0, CALL));
         assertThat(terms(state.log()))
                 .as("b's log has the terms 1 2, and a sends %s; the terms afterwards", what)
                 .containsExactly(1L, 2L);

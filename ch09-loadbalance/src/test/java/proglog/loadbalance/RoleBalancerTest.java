@@ -41,8 +41,7 @@ final class RoleBalancerTest {
     void connectsToEveryServer() {
         resolve(A, A, B, C);
 
-        assertThat(Stream.of(A, B, C).map(one -> helper.at(one).requests()))
-                .containsOnly(1);
+        assertThat(Stream.of(A, B, C).map(one -> helper.at(one).requests())).containsOnly(1);
         assertThat(helper.pick(APPEND)).isEqualTo(PickResult.withNoResult());
     }
 

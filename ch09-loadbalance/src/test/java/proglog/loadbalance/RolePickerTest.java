@@ -35,8 +35,7 @@ final class RolePickerTest {
     void readsGoRoundTheFollowers() {
         RolePicker picker = picker(Optional.of(leader), first, second);
 
-        assertThat(picked(picker, READ, 5))
-                .containsExactly(first, second, first, second, first);
+        assertThat(picked(picker, READ, 5)).containsExactly(first, second, first, second, first);
     }
 
     @Test

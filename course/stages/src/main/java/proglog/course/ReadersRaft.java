@@ -1,7 +1,6 @@
 package proglog.course;
 
 import java.lang.reflect.InvocationTargetException;
-import proglog.raft.Raft;
 import proglog.raft.RaftCore;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftServer;
@@ -20,8 +19,7 @@ public final class ReadersRaft {
     /// @param readers any object of a class that the reader wrote
     public static RaftCore.Factory beside(Object readers) {
         ClassLoader loader = readers.getClass().getClassLoader();
-        return  RaftDriver.of((start, host) -> construct(loader, start, host))
-                ;
+        return RaftDriver.of((start, host) -> construct(loader, start, host));
     }
 
     static RaftServer construct(ClassLoader loader, RaftServer.Start start, RaftServer.Host host) {

@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
-import proglog.raft.Raft;
-import proglog.raft.Scenes;
 
 /// What a check can know of the reader's project and machine.
 public final class Workspace {

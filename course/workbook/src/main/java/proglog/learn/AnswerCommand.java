@@ -31,20 +31,19 @@ record AnswerCommand(Project project, PrintStream out) {
         Answers answers = project.answers();
         Chapter chapter = stage.chapter();
         ProjectFiles answer = answers.of(stage);
-            List<Stage> earlier =
-                    chapter.stages().stream()
-                            .takeWhile(other ->
-                                    !other.sharesFilesWith(stage)
-                                            || !answers.of(other).equals(answer))
-                            .toList();
-            Map<String, String> before = answers.with(answers.starter(), earlier).texts();
-            answer.texts()
-                    .forEach((name, text) -> {
-                        if (!text.equals(before.get(name))) {
-                            out.printf("==== %s%n%s%n", name, text);
-                        }
-                    });
-            out.printf("these files are in %s%n", project.root().relativize(answers.folder(stage)));
+        List<Stage> earlier =
+                chapter.stages().stream()
+                        .takeWhile(other ->
+                                !other.sharesFilesWith(stage) || !answers.of(other).equals(answer))
+                        .toList();
+        Map<String, String> before = answers.with(answers.starter(), earlier).texts();
+        answer.texts()
+                .forEach((name, text) -> {
+                    if (!text.equals(before.get(name))) {
+                        out.printf("==== %s%n%s%n", name, text);
+                    }
+                });
+        out.printf("these files are in %s%n", project.root().relativize(answers.folder(stage)));
         out.printf("./learn solution %s --take puts it into your project%n", stage.shortName());
         return 0;
     }
@@ -76,9 +75,7 @@ record AnswerCommand(Project project, PrintStream out) {
     private ProjectFiles borrowed(ProjectFiles own, List<Stage> taken) {
         Answers answers = project.answers();
         List<Stage> owners =
-                project.stages().stream()
-                        .filter(stage -> stage.writes().isEmpty())
-                        .toList();
+                project.stages().stream().filter(stage -> stage.writes().isEmpty()).toList();
         List<Chapter> replaced =
                 taken.stream().filter(owners::contains).map(Stage::chapter).toList();
         ProjectFiles written =

@@ -49,7 +49,8 @@ record BreakCommand(Project readers, boolean isDebugged, PrintStream out) {
                             .formatted(Stage.names(stages)));
         }
         Stage first = stages.getFirst();
-        String key = TURN + (stages.size() == 1 ? first.id() : String.valueOf(first.chapter().number()));
+        String key =
+                TURN + (stages.size() == 1 ? first.id() : String.valueOf(first.chapter().number()));
         int turn = progress().get(key).map(Integer::valueOf).orElse(0);
         List<Bug> bugs = bugs(breakable.get(turn % breakable.size()));
         Bug bug = bugs.get(turn / breakable.size() % bugs.size());
@@ -127,7 +128,9 @@ record BreakCommand(Project readers, boolean isDebugged, PrintStream out) {
                         .map(name -> copy.shown(copy.folder().resolve(name)).toString())
                         .collect(Collectors.joining(", ")));
         int number = stage.chapter().number();
-        out.printf("  check  ./learn break %s check shows what goes wrong, and tests your fix%n", number);
+        out.printf(
+                "  check  ./learn break %s check shows what goes wrong, and tests your fix%n",
+                number);
         out.printf("  end    ./learn break %s over reveals the bug%n", number);
         return 0;
     }
@@ -164,7 +167,8 @@ record BreakCommand(Project readers, boolean isDebugged, PrintStream out) {
         return copy.test(
                 Trial.of(stages, copy.answers()).tagged("!optional"),
                 library,
-                below.behind(List.of(copy.folder().resolve(ProjectFiles.RESOURCES))).behind(classes),
+                below.behind(List.of(copy.folder().resolve(ProjectFiles.RESOURCES)))
+                        .behind(classes),
                 isDebugged,
                 out);
     }
@@ -204,7 +208,8 @@ record BreakCommand(Project readers, boolean isDebugged, PrintStream out) {
 
     private Project copy(Chapter chapter) {
         Workbook workbook = readers.workbook();
-        return new Project(workbook, workbook.course().memory().resolve("broken/" + chapter.number()));
+        return new Project(
+                workbook, workbook.course().memory().resolve("broken/" + chapter.number()));
     }
 
     private Progress progress() {

@@ -28,10 +28,7 @@ record ClusterCommand(Project project, PrintStream out) {
         List<Path> own =
                 List.of(OwnRaftProvider.writeTo(compiled, provider), compiled.entries().getFirst());
         List<String> words = arguments.isEmpty() ? List.of("up") : arguments;
-        boolean isOnOwnRaft =
-                words.getFirst().equals("up")
-                        && System.getenv(ENGINE) == null
-                        ;
+        boolean isOnOwnRaft = words.getFirst().equals("up") && System.getenv(ENGINE) == null;
         if (isOnOwnRaft) {
             out.println("engine course: your Raft elects the leader");
             out.printf(

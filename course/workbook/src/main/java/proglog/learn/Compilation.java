@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
@@ -76,14 +75,7 @@ final class Compilation implements AutoCloseable {
                         .map(text -> new SourceText(text.getKey(), text.getValue()))
                         .toList();
         boolean isDone =
-                compiler.getTask(
-                                Writer.nullWriter(),
-                                files,
-                                said,
-                                options,
-                                null,
-                                sources)
-                        .call();
+                compiler.getTask(Writer.nullWriter(), files, said, options, null, sources).call();
         return isDone ? Optional.empty() : Optional.of(firstError(said));
     }
 

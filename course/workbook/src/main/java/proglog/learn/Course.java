@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /// The project's folder, and where a reader writes. Immutable.
 ///
 /// @param root the project
-/// @param home where the reader's project and what `./learn` remembers are: `root`, unless
-///   a test says otherwise
+/// @param home where the reader's project and what `./learn` remembers are: `root`, unless a test
+///   says otherwise
 record Course(Path root, Path home) {
 
     /// Commands take this number for the part after the exam, as for a chapter.
@@ -26,8 +26,7 @@ record Course(Path root, Path home) {
 
     /// The chapters in order, and then the last part.
     List<Chapter> chapters() {
-        Chapter last =
-                new Chapter(LAST_PART, root, root.resolve(LAST_LESSON));
+        Chapter last = new Chapter(LAST_PART, root, root.resolve(LAST_LESSON));
         return Stream.concat(
                         modules().stream(),
                         Stream.of(last).filter(one -> Files.exists(one.folder())))
@@ -55,9 +54,7 @@ record Course(Path root, Path home) {
         String name = folder.getFileName().toString();
         Matcher form = FOLDER.matcher(name);
         return form.matches()
-                ? Optional.of(
-                        new Chapter(
-                                Integer.parseInt(form.group(1)), root, folder))
+                ? Optional.of(new Chapter(Integer.parseInt(form.group(1)), root, folder))
                 : Optional.empty();
     }
 

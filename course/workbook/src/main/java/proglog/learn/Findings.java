@@ -48,9 +48,7 @@ record Findings(Stage stage, TestProcess.Outcome outcome) {
     }
 
     private List<Note> notes() {
-        return outcome.notes().stream()
-                .filter(note -> stage.isTestedBy(note.about()))
-                .toList();
+        return outcome.notes().stream().filter(note -> stage.isTestedBy(note.about())).toList();
     }
 
     boolean isGreen() {
@@ -119,7 +117,7 @@ record Findings(Stage stage, TestProcess.Outcome outcome) {
             if (isCutOff) {
                 lines.add("a test ran out of time, so those after it were not run");
             }
-if (first.failure().filter(Result.Failure::isStory).isPresent()) {
+            if (first.failure().filter(Result.Failure::isStory).isPresent()) {
                 failed().stream() // one of them may be plainer than a long story
                         .skip(1)
                         .limit(MOST_LINES)
@@ -145,8 +143,7 @@ if (first.failure().filter(Result.Failure::isStory).isPresent()) {
         }
         if (failure.isStory()) {
             lines.addAll(failure.message().lines().toList());
-            own
-                    .ifPresent(at -> lines.add("thrown from your " + at));
+            own.ifPresent(at -> lines.add("thrown from your " + at));
             return lines;
         }
         if (!failure.type().endsWith("AssertionError")

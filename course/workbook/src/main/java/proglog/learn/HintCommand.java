@@ -12,9 +12,7 @@ record HintCommand(Workbook workbook, PrintStream out) {
         if (hints.isEmpty()) {
             throw new StuckException(
                     "%s has no hints; read again: %s"
-                            .formatted(
-                                    stage.name(),
-                                    stage.section().in(stage.chapter())));
+                            .formatted(stage.name(), stage.section().in(stage.chapter())));
         }
         String key = "hint." + stage.id();
         int seen = Integer.parseInt(workbook.progress().get(key).orElse("0"));
@@ -29,8 +27,9 @@ record HintCommand(Workbook workbook, PrintStream out) {
         out.println(
                 number < hints.size()
                         ? "not enough? ./learn hint " + stage.shortName()
-                        : "that was the last hint; ./learn solution %s shows the model answer".formatted(stage.shortName()));
-return 0;
+                        : "that was the last hint; ./learn solution %s shows the model answer"
+                                .formatted(stage.shortName()));
+        return 0;
     }
 
     private static int number(String text) {

@@ -63,14 +63,7 @@ public final class Main {
     private static final Set<String> TAKE_A_STAGE =
             Set.of("check", "run", "start", "hint", "solution", "break", "prove");
     private static final Set<String> MOVE_THE_READER =
-            Set.of(
-                    "new",
-                    "update",
-                    "road",
-                    "start",
-                    "check",
-                    "solution",
-                    "break");
+            Set.of("new", "update", "road", "start", "check", "solution", "break");
 
     private final Course course;
     private final Workbook workbook;
@@ -142,10 +135,7 @@ public final class Main {
         List<String> later = coded.subList(1, coded.size());
         return Stream.concat(
                         Stream.of(coded.getFirst()),
-                        (command.equals("solution")
-                                        ? withCodes(command, later)
-                                        : later)
-                                .stream())
+                        (command.equals("solution") ? withCodes(command, later) : later).stream())
                 .toList();
     }
 
@@ -153,18 +143,21 @@ public final class Main {
         requireNoMore(command, rest);
         return switch (command) {
             case "" -> new StageProgress(project(), out).next();
-case "new" -> new NewCommand(workbook, out).run(rest.stream().findFirst());
+            case "new" -> new NewCommand(workbook, out).run(rest.stream().findFirst());
             case "run" -> run(first(rest), rest.subList(1, rest.size()));
             case "help", "--help", "-h" -> usage();
             case "doctor" -> new DoctorCommand(course, out).run();
-            case "start" -> new StageProgress(project(), out).start(stagesOf(first(rest)).getFirst());
-case "check" -> check(rest, isDebugged);
+            case "start" ->
+                    new StageProgress(project(), out).start(stagesOf(first(rest)).getFirst());
+            case "check" -> check(rest, isDebugged);
             case "hint" -> hint(rest);
             case "solution" -> solution(rest);
             case "update" -> update();
-case "status" -> new StageProgress(project(), out).status();
-case "road" -> new StageProgress(project(), out).road(rest.stream().findFirst());
-            case "break" -> new BreakCommand(project(), isDebugged, out).run(stagesOf(first(rest)), option(rest));
+            case "status" -> new StageProgress(project(), out).status();
+            case "road" -> new StageProgress(project(), out).road(rest.stream().findFirst());
+            case "break" ->
+                    new BreakCommand(project(), isDebugged, out)
+                            .run(stagesOf(first(rest)), option(rest));
             case "cluster" -> new ClusterCommand(project(), out).run(rest);
             case "exam" -> new ExamCommand(project(), out).run(rest);
             case "mutate" -> new MutateCommand(course, out).run(rest);
@@ -207,13 +200,14 @@ case "road" -> new StageProgress(project(), out).road(rest.stream().findFirst())
     }
 
     private Stage next() {
-        return project().route().road().next()
+        return project()
+                .route()
+                .road()
+                .next()
                 .orElseThrow(() -> new StuckException("nothing is left to do; name a stage"));
     }
 
-    
-
-private int update() {
+    private int update() {
         project().required();
         return new NewCommand(workbook, out).run(Optional.empty());
     }
@@ -250,7 +244,8 @@ private int update() {
         }
         List<String> names = rest.stream().filter(word -> !word.equals("--take")).toList();
         if (names.isEmpty()) {
-            throw new StuckException("--take needs a stage or a chapter: ./learn solution index --take");
+            throw new StuckException(
+                    "--take needs a stage or a chapter: ./learn solution index --take");
         }
         List<Stage> named = names.stream().flatMap(name -> stagesCalled(name).stream()).toList();
         List<Stage> stages = project().stages().stream().filter(named::contains).toList();

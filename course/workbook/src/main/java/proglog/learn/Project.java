@@ -123,8 +123,13 @@ record Project(Workbook workbook, Path folder) {
     ///
     /// @param isDebugged whether the tests wait for a debugger
     TestProcess.Outcome test(
-            Trial trial, CourseLibrary library, ClassPath classes, boolean isDebugged, PrintStream out) {
-        TestProcess tests = TestProcess.ofStages(library, folder, classes, scratch().resolve("run"), PATIENCE);
+            Trial trial,
+            CourseLibrary library,
+            ClassPath classes,
+            boolean isDebugged,
+            PrintStream out) {
+        TestProcess tests =
+                TestProcess.ofStages(library, folder, classes, scratch().resolve("run"), PATIENCE);
         boolean isTerminal =
                 Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
         try (var ticker = new CheckTicker(out, isTerminal)) {

@@ -76,7 +76,8 @@ record ProjectUpdate(Project project, PrintStream out) {
     void setGuidedRaftAside() {
         try (Turn _ = Turn.take(project.scratch(), "update", out)) {
             ProjectFiles raft =
-                    project.files().named(name -> name.matches("src/(main|test)/java/proglog/raft/.*"));
+                    project.files()
+                            .named(name -> name.matches("src/(main|test)/java/proglog/raft/.*"));
             if (!raft.having("import proglog.Task;").texts().isEmpty()) {
                 Path kept = project.replace(raft, ProjectFiles.NONE).orElseThrow();
                 out.printf(

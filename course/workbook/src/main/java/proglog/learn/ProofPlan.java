@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 
 /// Compiled trials of one chapter's stages, which are ready to run. Immutable.
 ///
@@ -33,7 +32,7 @@ record ProofPlan(
             }
         }
         problems.addAll(run(others, PATIENCE));
-return problems.stream().distinct().toList();
+        return problems.stream().distinct().toList();
     }
 
     private List<String> run(List<Expectation> some, Duration patience) {
@@ -43,12 +42,7 @@ return problems.stream().distinct().toList();
         Stage first = some.getFirst().stage();
         Path notes = first.chapter().folder().resolve(StageProof.TARGET, "run-" + first.id());
         TestProcess.Outcome outcome =
-                TestProcess.ofStages(
-                                library,
-                                notes,
-                                below,
-                                notes,
-                                patience)
+                TestProcess.ofStages(library, notes, below, notes, patience)
                         .run(some.stream().map(one -> one.trial().with(jvmNumber.get())).toList());
         List<String> problems = new ArrayList<>();
         outcome.hung().ifPresent(test -> problems.add("%s did not end".formatted(test)));

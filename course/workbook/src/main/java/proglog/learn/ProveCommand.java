@@ -37,12 +37,12 @@ final class ProveCommand {
         names.forEach(this::select);
         if (names.isEmpty()) {
             stages.addAll(course.stages());
-}
-try (ExecutorService jvms =
+        }
+        try (ExecutorService jvms =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             course.chapters().forEach(chapter -> proveStages(chapter, onlyAnswers, jvms));
-            }
-long proven = verdicts.stream().filter(CompletableFuture::join).count();
+        }
+        long proven = verdicts.stream().filter(CompletableFuture::join).count();
         if (verdicts.size() > 1) {
             out.printf("%s of %s are proven%n", proven, verdicts.size());
         }

@@ -38,9 +38,9 @@ final class Route {
         this.map = CourseMap.of(project.workbook().course());
         this.files = project.files();
         this.missing = project.missingStages();
-        }
+    }
 
-CourseMap map() {
+    CourseMap map() {
         return map;
     }
 
@@ -157,7 +157,8 @@ CourseMap map() {
     /// Whether the reader's Raft can run a cluster. It can without the stages that no other stage
     /// of the main road needs.
     boolean hasRaft() {
-        List<Stage> others = map.on(CourseMap.MAIN).stream().filter(one -> !one.isOfRaft()).toList();
+        List<Stage> others =
+                map.on(CourseMap.MAIN).stream().filter(one -> !one.isOfRaft()).toList();
         return map.withNeeds(others).stream().filter(Stage::isOfRaft).noneMatch(this::isOpen);
     }
 }

@@ -1,12 +1,5 @@
 package proglog.learn;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-
 /// Where a chapter's pages tell about a stage. Immutable.
 ///
 /// @param title what it is about

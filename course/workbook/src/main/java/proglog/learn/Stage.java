@@ -3,12 +3,10 @@ package proglog.learn;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,8 +25,7 @@ record Stage(
         String shortName,
         Section section,
         String remark,
-        List<String> writes)
-         {
+        List<String> writes) {
 
     /// A word that can only be meant as a stage's code: a chapter's number, and more.
     static final Pattern ID = Pattern.compile("(?i)0?(\\d{1,2})([a-z.].*)");
@@ -84,9 +81,9 @@ record Stage(
                             .formatted(CourseMap.FILE, String.join(", ", headings.keySet())));
         }
         return List.copyOf(stages);
-}
+    }
 
-private static Stage of(
+    private static Stage of(
             Chapter chapter, String id, String name, String page, MatchResult heading) {
         return new Stage(
                 chapter,

@@ -1,8 +1,6 @@
 package proglog.learn;
 
-import java.io.Console;
 import java.io.PrintStream;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

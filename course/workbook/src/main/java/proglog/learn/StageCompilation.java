@@ -50,7 +50,8 @@ record StageCompilation(
                 project.stages().stream()
                         .filter(stage -> project.answers().isWrittenIn(stage).test(file))
                         .toList();
-        boolean isNeeded = project.route().map().withNeeds(stages).stream().anyMatch(writers::contains);
+        boolean isNeeded =
+                project.route().map().withNeeds(stages).stream().anyMatch(writers::contains);
         return isNeeded ? Optional.empty() : writers.stream().findFirst();
     }
 }

@@ -64,8 +64,8 @@ record StageProgress(Project project, PrintStream out) {
         out.println("side trips (./learn start <stage>)");
         for (String trip : map.sideTrips()) {
             row(route, "   " + trip, map.on(trip));
-}
-out.println("# green   ? was green, and the code has changed   ! not checked   . to do");
+        }
+        out.println("# green   ? was green, and the code has changed   ! not checked   . to do");
         out.println();
         return next();
     }

@@ -51,7 +51,7 @@ public final class StageProof {
         this.isThorough = isThorough;
         this.starter = answers.starter();
         this.blank = answers.blank(chapter);
-ProjectFiles earlier = answers.before(chapter);
+        ProjectFiles earlier = answers.before(chapter);
         this.below = library.classPath().behind(compiler.compile(earlier, library.classPath()));
     }
 
@@ -65,7 +65,7 @@ ProjectFiles earlier = answers.before(chapter);
     ///
     /// @param root the project, in which `course/stages` is built
     public static List<String> briefly(Path root, int number) {
-Course course = new Course(root, root);
+        Course course = new Course(root, root);
         Chapter chapter = course.chapter(String.valueOf(number));
         List<Stage> stages = chapter.stages();
         if (stages.isEmpty()) {
@@ -155,9 +155,9 @@ Course course = new Course(root, root);
 
     /// Plans only that the model answer, its worked steps and the other right answers are green.
     void planAnswers(Stage stage) {
-            expectGreen("the answer", answer(stage), stage);
-            planOtherAnswers(stage);
-            planWorkedSteps(stage);
+        expectGreen("the answer", answer(stage), stage);
+        planOtherAnswers(stage);
+        planWorkedSteps(stage);
     }
 
     /// Plans only that these mistakes fail with their words.
@@ -340,7 +340,7 @@ Course course = new Course(root, root);
 
     private Trial compiled(ProjectFiles files, Stage stage, ClassPath base) {
         String folder = answers.testFolder(stage);
-Path project = compiler.target().resolve("files-" + files.fingerprint());
+        Path project = compiler.target().resolve("files-" + files.fingerprint());
         if (!Files.exists(project) && !stage.writes().isEmpty()) {
             files.writeTo(project);
         }

@@ -3,7 +3,6 @@ package proglog.learn;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,8 +60,7 @@ record TestPlan(Project project) {
     private static Stream<String> titles(Route route) {
         Map<Integer, Integer> counts = new HashMap<>();
         List<String> titles = new ArrayList<>();
-        for (Stage stage :
-                route.map().stages()) {
+        for (Stage stage : route.map().stages()) {
             int chapter = stage.chapter().number();
             int place = counts.merge(chapter, 1, Integer::sum);
             if (!route.isMissing(stage)) {
@@ -106,8 +104,7 @@ record TestPlan(Project project) {
         List<Stage> unfinished = new ArrayList<>();
         for (Stage stage : route.map().stages()) {
             if (route.isOpen(stage)
-                    || route.map().needs(stage).stream()
-                            .anyMatch(unfinished::contains)) {
+                    || route.map().needs(stage).stream().anyMatch(unfinished::contains)) {
                 unfinished.add(stage);
             }
         }

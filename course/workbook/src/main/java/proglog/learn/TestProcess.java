@@ -20,11 +20,7 @@ import java.util.concurrent.TimeUnit;
 /// @param notes a folder for what is written on the way
 /// @param patience after which the JVM is ended, whatever it does
 record TestProcess(
-        Path folder,
-        List<String> flags,
-        ClassPath classPath,
-        Path notes,
-        Duration patience) {
+        Path folder, List<String> flags, ClassPath classPath, Path notes, Duration patience) {
 
     private static final String RUNNER = "proglog.learn.runner.TestRunner";
 

@@ -1,11 +1,9 @@
 package proglog.learn;
 
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Splits Java code into words, literals and single signs. Holds no state.
 final class Tokens {
@@ -24,7 +22,9 @@ final class Tokens {
 
     /// `code` in a form that does not depend on layout, comments and access modifiers.
     static String normalized(String code) {
-        return TOKEN.matcher(code).results().filter(token -> token.start(1) < 0)
+        return TOKEN.matcher(code)
+                .results()
+                .filter(token -> token.start(1) < 0)
                 .map(MatchResult::group)
                 .filter(token -> !ACCESS.contains(token))
                 .map(token ->

@@ -2,7 +2,6 @@ package proglog.learn;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The tests of some stages, to run on some classes, in order and up to the first failure.

@@ -5,15 +5,11 @@ import static proglog.learn.ToyStages.PROJECT;
 import static proglog.learn.ToyStages.SUM;
 
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `./learn break`: a bug in a copy of the model answer.
@@ -21,7 +17,14 @@ final class BreakCommandTest {
 
     private static final String COPY = ".learn/broken/3/";
     private static final String MISTAKE =
-            "says: expected\nrule: the sum is four\nin: %s.java\n<<<<\nreturn 4;\n====\nreturn %s;\n>>>>\n";
+            "says: expected\n"
+                + "rule: the sum is four\n"
+                + "in: %s.java\n"
+                + "<<<<\n"
+                + "return 4;\n"
+                + "====\n"
+                + "return %s;\n"
+                + ">>>>\n";
 
     @TempDir private Path root;
     private ToyCourse toy;
@@ -123,6 +126,8 @@ final class BreakCommandTest {
     void saysWhatItCannotDo() {
         assertThat(toy.learn("break")).startsWith("2\nlearn: name a chapter or a stage");
         assertThat(toy.learn("break", "pods")).startsWith("2\nlearn: there is no bug to plant");
-        assertThat(toy.learn("break", "3", "again")).startsWith("2\n").contains("'check' and 'over'");
+        assertThat(toy.learn("break", "3", "again"))
+                .startsWith("2\n")
+                .contains("'check' and 'over'");
     }
 }

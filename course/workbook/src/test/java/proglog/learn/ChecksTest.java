@@ -5,7 +5,6 @@ import static proglog.learn.ToyStages.PROJECT;
 import static proglog.learn.ToyStages.SUM;
 
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -33,7 +32,8 @@ final class ChecksTest {
                 .startsWith("1\nstage sum: add\nFAILED  adds\n        expected: <4> but was: <0>\n")
                 .contains(
                         "asked for in Stage3aTest.java:",
-                        "read again: ch03-toy/README.md, Stage sum: add\nstuck? ./learn hint sum\n");
+                        "read again: ch03-toy/README.md, Stage sum: add\n"
+                            + "stuck? ./learn hint sum\n");
     }
 
     @Test
@@ -48,10 +48,13 @@ final class ChecksTest {
 
     @Test
     void listsTheStagesOfAChapterForACodeThatItLacks() {
-        for (String command : List.of("check", "hint", "solution", "start", "run", "break", "prove")) {
+        for (String command :
+                List.of("check", "hint", "solution", "start", "run", "break", "prove")) {
             assertThat(toy.learn(command, "3.2"))
                     .isEqualTo(
-                            "2\nlearn: there is no stage 3.2; chapter 3 has sum, image, pods, extra-sum\n");
+                            "2\n"
+                                + "learn: there is no stage 3.2; chapter 3 has sum, image, pods,"
+                                + " extra-sum\n");
         }
     }
 

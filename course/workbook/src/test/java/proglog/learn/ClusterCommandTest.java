@@ -32,9 +32,13 @@ final class ClusterCommandTest {
     private static final Map<String, String> SOURCES =
             Map.of(
                     "proglog/raft/RaftCore.java", RAFT_CORE,
-                    "proglog/raft/PersistentState.java", "package proglog.raft; public class PersistentState {}",
-                    "proglog/raft/RaftConfig.java", "package proglog.raft; public class RaftConfig {}",
-                    "proglog/raft/RaftDriver.java", "package proglog.raft; public class RaftDriver { public static RaftCore.Factory of(Runnable raft) { return null; } }",
+                    "proglog/raft/PersistentState.java",
+                            "package proglog.raft; public class PersistentState {}",
+                    "proglog/raft/RaftConfig.java",
+                            "package proglog.raft; public class RaftConfig {}",
+                    "proglog/raft/RaftDriver.java",
+                            "package proglog.raft; public class RaftDriver { public static"
+                                + " RaftCore.Factory of(Runnable raft) { return null; } }",
                     "mylog/raft/MyRaft.java", "package mylog.raft; public class MyRaft {}");
 
     @TempDir private Path root;

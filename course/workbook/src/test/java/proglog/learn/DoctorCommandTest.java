@@ -20,7 +20,8 @@ final class DoctorCommandTest {
     void buildsWhatTheFirstCheckNeedsAndSaysHowFarItHasCome() throws IOException {
         ToyCourse toy = ToyStages.in(root);
         Files.delete(root.resolve("course/stages/target/built"));
-        toy.write("pom.xml", "<artifactId>maven-dependency-plugin</artifactId><version>1</version>");
+        toy.write(
+                "pom.xml", "<artifactId>maven-dependency-plugin</artifactId><version>1</version>");
         Path maven =
                 toy.write(
                         "mvnw",
@@ -33,7 +34,12 @@ final class DoctorCommandTest {
         assertThat(maven.toFile().setExecutable(true)).isTrue();
 
         assertThat(toy.learn("doctor"))
-                .startsWith("2\n").contains("building the course", "  1 of 2: Proglog 3: a toy\n", "[ERROR] Could not transfer artifact", "The first build downloads Maven");
+                .startsWith("2\n")
+                .contains(
+                        "building the course",
+                        "  1 of 2: Proglog 3: a toy\n",
+                        "[ERROR] Could not transfer artifact",
+                        "The first build downloads Maven");
         assertThat(toy.read("target/learn-build.log")).startsWith("[INFO] Building");
     }
 

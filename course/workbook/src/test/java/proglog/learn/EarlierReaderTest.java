@@ -5,15 +5,10 @@ import static proglog.learn.ToyStages.PROJECT;
 import static proglog.learn.ToyStages.SUM;
 
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a reader of the tasks and of guided Raft has stored with a release up to 6a2e5a0e.
@@ -61,7 +56,13 @@ final class EarlierReaderTest {
         toy.write("course/stages/mistakes/3a-five.txt", "in: Sum.java\n<<<<\n4\n====\n5\n>>>>\n");
 
         for (String command :
-                List.of("start 3", "solution sum --take", "check sum", "break 3", "break 3 over", "road full")) {
+                List.of(
+                        "start 3",
+                        "solution sum --take",
+                        "check sum",
+                        "break 3",
+                        "break 3 over",
+                        "road full")) {
             assertThat(toy.learn(command.split(" ", -1))).as(command).startsWith("0\n");
         }
         for (String command : List.of("reset 3.1", "update 3", "carry 3", "solution 3.1 --take")) {
@@ -81,7 +82,7 @@ final class EarlierReaderTest {
                                 "package proglog.raft;\nimport proglog.Task;\nclass Follower {}\n")
                         .with(
                                 "src/test/java/proglog/raft/Stage8aTest.java",
-                                "package proglog.raft;\nclass Stage8aTest { Follower follower; }\n");
+                                "class Stage8aTest { proglog.raft.Follower follower; }");
         guided.writeTo(root.resolve(PROJECT));
         toy.write(PROJECT + SUM, ToyStages.type("Sum", 4));
 

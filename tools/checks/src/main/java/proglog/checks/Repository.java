@@ -51,10 +51,7 @@ public record Repository(Path root) {
 
     /// The pages `README.md`: their commands are run, their code is compiled code.
     public List<MarkdownFile> readmes() throws IOException {
-        return pages().stream()
-                .filter(page ->
-                        page.path().endsWith("README.md"))
-                .toList();
+        return pages().stream().filter(page -> page.path().endsWith("README.md")).toList();
     }
 
     /// The manual's pages: the tutorial, the guides, the explanations and the reference.

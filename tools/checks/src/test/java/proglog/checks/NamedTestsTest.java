@@ -35,7 +35,8 @@ final class NamedTestsTest {
                 "`MainTest.starts` `MainTest.recovers` `FrameTest.encodes` `FrameTest` `GoneTest`");
 
         assertThat(missing(new Repository(root)))
-                .containsExactly("ch01/README.md: `MainTest.recovers`", "ch01/README.md: `GoneTest`");
+                .containsExactly(
+                        "ch01/README.md: `MainTest.recovers`", "ch01/README.md: `GoneTest`");
     }
 
     private static List<String> missing(Repository repository) throws IOException {

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// The ```console blocks of the lessons and the examples print what their pages say, in
-/// each of the [chosen shells][Shell#chosen].
+/// The ```console blocks of the lessons and the examples print what their pages say, in each of the
+/// [chosen shells][Shell#chosen].
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the READMEs' commands are for bash and zsh")
 @Tag("cluster")
 @Tag("longest")

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -55,10 +54,11 @@ public record Demo(
     /// Shows what the arguments of `./learn run 8` ask for. Exits if they are not understood.
     public void run(String... arguments) throws IOException {
         List<String> words = List.of(arguments);
-switch (String.join(" ", words)) {
+        switch (String.join(" ", words)) {
             case "" -> showTheLast();
             case "jraft", "replicated-log jraft", "8i jraft" -> cluster(EngineKind.JRAFT);
-            case "course", "replicated-log course", "replicated-log", "8i course", "8i" -> cluster(EngineKind.COURSE);
+            case "course", "replicated-log course", "replicated-log", "8i course", "8i" ->
+                    cluster(EngineKind.COURSE);
             case "state-machine", "8h" -> restart().forEach(IO::println);
             case "cluster" -> ClusterShell.run("mylog.consensus.Main", Map.of());
             case String _ when words.size() == 3 && words.getFirst().equals("node") ->

@@ -3,7 +3,6 @@ package proglog.course.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,7 +14,6 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
-import java.util.zip.ZipEntry;
 import proglog.course.Engines;
 import proglog.course.Workspace;
 import proglog.storage.PortableFiles;
@@ -104,9 +102,9 @@ public final class Image {
         lines.putValue("Class-Path", String.join(" ", names));
         lines.putValue("Enable-Native-Access", "ALL-UNNAMED");
         new JarOutputStream(Files.newOutputStream(app.resolve("mylog.jar")), manifest).close();
-}
+    }
 
-private static void jar(String... arguments) throws IOException {
+    private static void jar(String... arguments) throws IOException {
         List<String> all = new ArrayList<>(List.of("--create"));
         all.addAll(List.of(arguments));
         ToolProvider jar = ToolProvider.findFirst("jar").orElseThrow();

@@ -110,9 +110,7 @@ public abstract class ImageChecks {
             }
             story.require(
                     node.getLogs()
-                            .matches(
-                                    "(?s).* runs (%s|jraft|atomix).*"
-                                            .formatted(ReadersRaft.NAME)),
+                            .matches("(?s).* runs (%s|jraft|atomix).*".formatted(ReadersRaft.NAME)),
                     "The node does not run your Raft.",
                     "Start app/mylog.jar.");
             Wait.forHttp("/ready").forPort(8403).waitUntilReady(node);

@@ -64,9 +64,7 @@ public final class Launcher {
         if (words.equals(List.of("k8s"))) {
             return ManifestChecks.show();
         }
-        if (!WORDS.containsAll(words)
-                || words.containsAll(List.of("single", "kills"))
-                ) {
+        if (!WORDS.containsAll(words) || words.containsAll(List.of("single", "kills"))) {
             System.err.println(USAGE);
             return 2;
         }

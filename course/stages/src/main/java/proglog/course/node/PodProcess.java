@@ -21,7 +21,6 @@ import proglog.course.Engines;
 import proglog.course.GossipNode;
 import proglog.course.NodeConfig;
 import proglog.course.ReadersRaft;
-import proglog.course.Workspace;
 import proglog.course.observability.LocalTelemetry;
 
 /// The process in a container: it reads the environment, and runs the reader's parts.

@@ -71,8 +71,7 @@ final class Processes implements Nodes, AutoCloseable {
     /// The same for a `main` of the course, on the class path of the class `readers`.
     static Processes open(Class<?> main, Class<?> readers, Layout layout) throws IOException {
         return open(
-                new NodeProgram(main.getName(), Workspace.classPath(readers), List.of()),
-                layout);
+                new NodeProgram(main.getName(), Workspace.classPath(readers), List.of()), layout);
     }
 
     /// The same for a program that is not on this process's class path.

@@ -4,12 +4,8 @@ import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
@@ -41,16 +37,15 @@ final class ResultLines implements TestExecutionListener {
     public void executionStarted(TestIdentifier test) {
         if (test.isTest()) {
             write("begin", test, "");
-}
-}
+        }
+    }
 
-@Override
+    @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         boolean isFailed = result.getStatus() == TestExecutionResult.Status.FAILED;
         if (isFailed) {
             Throwable failure =
-                    result.getThrowable()
-                            .orElseGet(() -> new AssertionError("no reason given"));
+                    result.getThrowable().orElseGet(() -> new AssertionError("no reason given"));
             write("failed", test, "\t" + describe(failure));
             afterAFailure.run();
         } else if (result.getStatus() == TestExecutionResult.Status.ABORTED) {

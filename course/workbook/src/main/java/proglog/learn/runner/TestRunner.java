@@ -13,14 +13,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeoutException;
 import org.junit.platform.engine.CancellationToken;
 import org.junit.platform.engine.DiscoverySelector;
-import org.junit.platform.engine.FilterResult;
-import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.LauncherExecutionRequest;
-import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherExecutionRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -58,12 +54,8 @@ public final class TestRunner {
         try (var loader = new URLClassLoader(folders(trial.get(1)), before)) {
             thread.setContextClassLoader(loader);
             CancellationToken token = CancellationToken.create();
-            ResultLines lines =
-                    new ResultLines(
-                            trial.get(0),
-                            results,
-                            token::cancel);
-LauncherExecutionRequest request =
+            ResultLines lines = new ResultLines(trial.get(0), results, token::cancel);
+            LauncherExecutionRequest request =
                     LauncherExecutionRequestBuilder.request(request(trial, loader))
                             .listeners(lines)
                             .cancellationToken(token)
@@ -92,6 +84,9 @@ LauncherExecutionRequest request =
                 classes.add(selectClass(loader, test));
             }
         }
-        return LauncherDiscoveryRequestBuilder.request().selectors(classes).filters(includeTags(trial.get(3))).build();
+        return LauncherDiscoveryRequestBuilder.request()
+                .selectors(classes)
+                .filters(includeTags(trial.get(3)))
+                .build();
     }
 }

@@ -3,7 +3,6 @@ package proglog.raft.sim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +21,7 @@ record Mistake(String name, String type, List<String> breaks, String method) {
 
     private static final Path CHAPTER = Path.of("../../ch08-consensus");
     private static final Path FOLDER = Path.of("src/test/resources/proglog/raft/mistakes");
-private static final List<Path> SOURCES =
+    private static final List<Path> SOURCES =
             List.of(
                     CHAPTER.resolve("src/main/java/proglog/raft"),
                     CHAPTER.resolve("src/main/support/proglog/raft"));
@@ -31,11 +30,11 @@ private static final List<Path> SOURCES =
 
     static List<Mistake> all() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {
-return files.sorted().map(Mistake::read).toList();
-}
-}
+            return files.sorted().map(Mistake::read).toList();
+        }
+    }
 
-private static Mistake read(Path file) {
+    private static Mistake read(Path file) {
         String name = file.getFileName().toString().replace(".java", "").replace('-', ' ');
         Matcher form = matched(FORM, text(file));
         return new Mistake(name, form.group(2), List.of(form.group(1).split(", ")), form.group(3));
