@@ -17,14 +17,16 @@ final class BreakCommandTest {
 
     private static final String COPY = ".learn/broken/3/";
     private static final String MISTAKE =
-            "says: expected\n"
-                + "rule: the sum is four\n"
-                + "in: %s.java\n"
-                + "<<<<\n"
-                + "return 4;\n"
-                + "====\n"
-                + "return %s;\n"
-                + ">>>>\n";
+            """
+            says: expected
+            rule: the sum is four
+            in: %s.java
+            <<<<
+            return 4;
+            ====
+            return %s;
+            >>>>
+            """;
 
     @TempDir private Path root;
     private ToyCourse toy;

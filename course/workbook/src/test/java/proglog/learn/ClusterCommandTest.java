@@ -38,7 +38,7 @@ final class ClusterCommandTest {
                             "package proglog.raft; public class RaftConfig {}",
                     "proglog/raft/RaftDriver.java",
                             "package proglog.raft; public class RaftDriver { public static"
-                                + " RaftCore.Factory of(Runnable raft) { return null; } }",
+                                    + " RaftCore.Factory of(Runnable raft) { return null; } }",
                     "mylog/raft/MyRaft.java", "package mylog.raft; public class MyRaft {}");
 
     @TempDir private Path root;
