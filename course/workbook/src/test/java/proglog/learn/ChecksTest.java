@@ -33,7 +33,7 @@ final class ChecksTest {
                 .contains(
                         "asked for in Stage3aTest.java:",
                         "read again: ch03-toy/README.md, Stage sum: add\n",
-"stuck? ./learn hint sum\n");
+                        "stuck? ./learn hint sum\n");
     }
 
     @Test
@@ -51,7 +51,8 @@ final class ChecksTest {
         for (String command :
                 List.of("check", "hint", "solution", "start", "run", "break", "prove")) {
             assertThat(toy.learn(command, "3.2"))
-                    .startsWith("2\nlearn: there is no stage 3.2; ").endsWith("; chapter 3 has sum, image, pods, extra-sum\n");
+                    .startsWith("2\nlearn: there is no stage 3.2; ")
+                    .endsWith("; chapter 3 has sum, image, pods, extra-sum\n");
         }
     }
 

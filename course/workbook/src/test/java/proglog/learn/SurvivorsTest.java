@@ -45,7 +45,7 @@ final class SurvivorsTest {
                 .compare(
                         Files.writeString(root.resolve("3.txt"), list),
                         true,
-                        new Chapter(3, root, root.resolve("ch03-toy"), root),
+                        new Chapter(3, root, root.resolve("ch03-toy")),
                         new PrintStream(printed, true, UTF_8));
     }
 
