@@ -8,7 +8,6 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import proglog.Task;
 import proglog.VisibleText;
 
 /// Lets a call through if an [Authorizer] permits it, or else ends it as `PERMISSION_DENIED`.

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.BackgroundThread;
-import proglog.Task;
 import proglog.VisibleText;
 
 /// A value that is parsed from a set of files, and parsed again when they change. Thread-safe.

@@ -13,7 +13,6 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
-import proglog.Task;
 import proglog.VisibleText;
 
 /// The client of a call. Two subjects with one name are equal.

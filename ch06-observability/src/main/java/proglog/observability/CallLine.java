@@ -15,7 +15,6 @@ import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import proglog.Task;
 import proglog.VisibleText;
 
 /// The log line of one call. Thread-safe.

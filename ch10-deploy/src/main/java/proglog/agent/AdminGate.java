@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.Task;
 import proglog.VisibleText;
 import proglog.http.Filter;
 import proglog.http.Handler;

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.consensus.Consensus;
 import proglog.consensus.EngineKind;
@@ -20,8 +19,6 @@ import proglog.consensus.StateMachine;
 import proglog.course.ListLog;
 import proglog.course.Log;
 import proglog.course.ReadersClass;
-import proglog.course.Workspace;
-import proglog.raft.Scenes;
 import proglog.storage.PortableFiles;
 
 /// `./learn run 8`: a scene for each stage, played by the reader's classes.
