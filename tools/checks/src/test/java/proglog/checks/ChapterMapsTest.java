@@ -70,6 +70,15 @@ final class ChapterMapsTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("chapters")
+    void namesTheCommandThatRunsTheTests(String chapter) throws IOException {
+        String module = chapter.startsWith("ch") ? chapter.substring(0, 4) : "topics";
+
+        assertThat(map(REPOSITORY.root().resolve(chapter)).lines())
+                .anyMatch(row -> row.startsWith("| its tests | `./proglog test " + module));
+    }
+
     private static MarkdownFile map(Path directory) throws IOException {
         Path page = directory.resolve("README.md");
         return new MarkdownFile(
