@@ -890,7 +890,8 @@
           </execution>
         </executions>
       </plugin>
-      <!-- src/main/java holds a chapter's core; these folders hold the rest of the same packages (docs/architecture.md). -->
+      <!-- src/main/java holds a chapter's core; these folders hold the rest of the same packages
+           (docs/development/architecture.md). -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

@@ -47,7 +47,7 @@ export default withMermaid(
       nav: [
         { text: 'Chapters', link: `/${placeOf(chapters[0]).replace(/index$/, '')}`, activeMatch: '^/ch\\d\\d' },
         { text: 'Manual', link: '/docs/', activeMatch: '^/docs/($|tutorial|guides|explanations|reference)' },
-        { text: 'Architecture', link: '/docs/architecture' },
+        { text: 'Architecture', link: '/docs/development/architecture' },
         { text: 'Glossary', link: '/glossary' },
       ],
       sidebar: sidebars(),

@@ -98,7 +98,7 @@ test('the pages of a road follow each other, before the side trips', () => {
 })
 
 test('headings have the names that code hosts give them', () => {
-  assert.equal(slugify('Task 1.1: append'), 'task-11-append')
+  assert.equal(slugify('Figure 3.7: commit'), 'figure-37-commit')
   assert.equal(slugify('`./learn`, and what it does'), 'learn-and-what-it-does')
 })
 

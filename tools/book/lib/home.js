@@ -43,7 +43,7 @@ export function home(text) {
       actions: [
         { theme: 'brand', text: 'Begin with chapter 1', link: cards[0].link },
         { theme: 'alt', text: 'Use the broker', link: '/docs/tutorial/' },
-        { theme: 'alt', text: 'The life of a record', link: '/docs/architecture#the-life-of-a-record' },
+        { theme: 'alt', text: 'The life of a record', link: '/docs/development/architecture#the-life-of-a-record' },
       ],
     },
     features: cards,

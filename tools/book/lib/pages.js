@@ -42,22 +42,19 @@ const inManual = (kind) => [
 ]
 const KIND = 'ch10-deploy/kind/README.md'
 
-/** Pages that only lead on from an address that released programs print. */
-const moved = files('docs', /^(?!README|architecture).*\.md$/)
-
 // A chapter's pages: the main road (README.md, 2-…, 3-…), the exam, the full road, the side trips, and the production version.
 const RANKS = { exam: -2, 'full-road': -1, production: 1 }
 const rank = (page) => (/\/\d-/.test(page) ? -3 : (RANKS[page.split('/')[1]] ?? 0))
 export const lessons = chapters.flatMap((file) => [
   file,
-  ...readmes(dirname(file), /^(?!mine$|target$|packaging$)/)
+  ...readmes(dirname(file), /^(?!target$|packaging$)/)
     .filter((page) => page !== KIND)
     .sort((a, b) => rank(a) - rank(b)),
 ])
 
 // A group of the navigation: a title and pages, which are files of the repository or made by the build ("/glossary").
 export const groups = [
-  { text: 'Begin', pages: ['README.md', 'docs/architecture.md', '/glossary'] },
+  { text: 'Begin', pages: ['README.md', '/glossary'] },
   { text: 'Chapters', pages: lessons },
   { text: 'Examples', pages: readmes('examples', /./) },
   { text: 'The manual', isManual: true, pages: [MANUAL, ...inManual('tutorial')] },
@@ -93,13 +90,13 @@ export { chapters }
 
 /** Pages of wide tables: they get the room of the outline. */
 export const wide = new Set([
-  'docs/architecture.md',
+  'docs/development/architecture.md',
   'docs/explanations/performance.md',
   ...['alerts', 'limits', 'metrics', 'settings'].map((name) => `docs/reference/${name}.md`),
 ])
 
 /** The pages that are files of the repository. */
-export const pages = [...groups.flatMap((group) => group.pages).filter((page) => !page.startsWith('/')), ...moved]
+export const pages = groups.flatMap((group) => group.pages).filter((page) => !page.startsWith('/'))
 
 /** The files of a folder of a model answer, the one that tells its design first. */
 export function answerFiles(folder) {

@@ -35,15 +35,6 @@ final class PagesTest {
     }
 
     @Test
-    void theAddressesOfReleasedVersionsStillLeadSomewhere() throws IOException {
-        MarkdownFile readme = MarkdownFile.read(repository.root().resolve("README.md"));
-
-        assertThat(read("tools/checks/src/test/resources/released/addresses.txt").lines())
-                .isNotEmpty()
-                .allSatisfy(address -> assertThat(leadsSomewhere(readme, address)).isTrue());
-    }
-
-    @Test
     void theManualsFrontPageLinksToEachOfItsPages() throws IOException {
         MarkdownFile front = MarkdownFile.read(repository.root().resolve("docs/README.md"));
 

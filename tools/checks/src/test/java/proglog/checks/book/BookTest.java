@@ -71,7 +71,7 @@ final class BookTest {
                         "index.html",
                         "ch03-storage/index.html",
                         "ch08-consensus/index.html",
-                        "docs/architecture.html",
+                        "docs/development/architecture.html",
                         "docs/index.html",
                         "docs/explanations/performance.html",
                         "glossary.html",
