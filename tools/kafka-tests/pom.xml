@@ -33,6 +33,17 @@
     <dependency>
       <groupId>dev.proglog</groupId>
       <artifactId>ch01-http-log</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
+      <artifactId>ch01-http-log</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
       <exclusions>

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.Background;
+import proglog.FreePorts;
 import proglog.JavaCommand;
 import proglog.grpc.Parts;
 
@@ -38,7 +39,7 @@ final class CodecsAtStartTest {
 
     @Test
     void servesEveryCodecWithoutATemporaryDirectory() throws Exception {
-        int port = FreePorts.row(1).getFirst();
+        int port = FreePorts.any();
         Process node = start("-Djava.io.tmpdir=" + unwritable(), "dev", "--port=" + port);
         Background.until(() -> said().contains("is ready") || !node.isAlive());
         assertThat(node.isAlive()).as(said()).isTrue();

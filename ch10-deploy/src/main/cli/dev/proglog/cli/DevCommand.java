@@ -26,6 +26,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import proglog.BackgroundFailures;
+import proglog.FreePorts;
 import proglog.HostPort;
 import proglog.agent.Configuration;
 import proglog.agent.DevNode;
@@ -322,7 +323,7 @@ final class DevCommand implements Callable<Integer> {
         flags.put(Setting.ADVERTISE_ADMIN_ADDR, addresses.local(rpc + ADMIN_OFFSET).toString());
         flags.put(Setting.RPC_PORT, String.valueOf(rpc));
         flags.put(Setting.ADMIN_PORT, String.valueOf(rpc + ADMIN_OFFSET));
-        flags.put(Setting.RAFT_PORT, String.valueOf(FreePorts.row(1).getFirst()));
+        flags.put(Setting.RAFT_PORT, String.valueOf(FreePorts.any()));
         return DevNode.start(
                 Configuration.withoutFile(flags, variables().ofTheNode()),
                 peer,

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
 import proglog.Deadline;
+import proglog.FreePorts;
 import proglog.agent.Agent;
 import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
@@ -97,7 +98,7 @@ public final class Rehearsal {
     }
 
     private void playDev() throws IOException {
-        int port = FreePorts.row(1).getFirst();
+        int port = FreePorts.any();
         DevCommand dev = new DevCommand(new CommandContext(environment, Terminal.system()));
         new CommandLine(dev)
                 .setOut(new PrintWriter(PrintWriter.nullWriter()))

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import proglog.FreePorts;
 import proglog.HostPort;
 import proglog.agent.AgentConfig;
 import proglog.agent.Configuration;
 import proglog.agent.DevNode;
 import proglog.agent.Setting;
-import proglog.cli.FreePorts;
 import proglog.grpc.Parts;
 import proglog.kafka.KafkaConfig;
 import proglog.named.Topics;
@@ -65,7 +65,7 @@ final class EmbeddedNode {
         own.forEach((key, value) -> settings.put(setting(key), value));
         settings.merge(
                 Setting.KAFKA_PORT,
-                String.valueOf(FreePorts.row(1).getFirst()),
+                String.valueOf(FreePorts.any()),
                 (chosen, free) -> chosen.equals("0") ? free : chosen);
         AgentConfig config = AgentConfig.of(Configuration.withoutFile(settings, Map.of()));
         makeCertificates(folder.certificates());

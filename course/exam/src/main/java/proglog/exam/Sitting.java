@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import proglog.Deadline;
-import proglog.cli.FreePorts;
+import proglog.FreePorts;
 import proglog.consensus.ClusterNode;
 import proglog.course.Engines;
 import proglog.course.node.ProcessCluster;

@@ -7,20 +7,15 @@ import io.grpc.ServerInterceptor;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import proglog.FreePorts;
 import proglog.HostPort;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
@@ -50,14 +45,6 @@ public final class Engines {
 
     private static final String CLUSTER_ID = "mylog";
     private static final String PEER = "peer";
-    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
-    // Operating systems assign ports above these, so no connection takes that of a stopped node.
-    private static final int FIRST_PORT = 10_000;
-    private static final int PORTS_OF_A_JVM = 2_200;
-    private static final int JVMS = 10;
-    // A port is reused as late as possible: other nodes may still try to reach its last server.
-    private static final AtomicInteger portsTried =
-            new AtomicInteger(RandomGenerator.getDefault().nextInt(PORTS_OF_A_JVM));
 
     private Engines() {}
 
@@ -196,27 +183,12 @@ public final class Engines {
 
     /// Nodes with these names, whose addresses are ports of 127.0.0.1 that are free now.
     public static List<ClusterNode> localNodes(String... names) {
-        // JVMs that run side by side are numbered. Each has its own range of ports, so that none
-        // takes the port of another's node before that node has started.
-        long jvm = Long.getLong("tests.jvm", ProcessHandle.current().pid());
-        int first = FIRST_PORT + Math.floorMod(jvm, JVMS) * PORTS_OF_A_JVM;
-        Iterator<String> free =
-                IntStream.generate(portsTried::getAndIncrement)
-                        .limit(PORTS_OF_A_JVM)
-                        .map(tried -> first + Math.floorMod(tried, PORTS_OF_A_JVM))
-                        .filter(Engines::isFree)
-                        .mapToObj(port -> LOOPBACK.getHostAddress() + ":" + port)
-                        .iterator();
         return Arrays.stream(names)
-                .map(name -> new ClusterNode(name, free.next(), free.next()))
+                .map(name -> new ClusterNode(name, freeAddress(), freeAddress()))
                 .toList();
     }
 
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, LOOPBACK)) {
-            return socket.isBound();
-        } catch (IOException _) {
-            return false;
-        }
+    private static String freeAddress() {
+        return "127.0.0.1:" + FreePorts.any();
     }
 }

@@ -2,7 +2,7 @@ package proglog.bench;
 
 import java.util.ArrayList;
 import java.util.List;
-import proglog.cli.FreePorts;
+import proglog.FreePorts;
 
 /// The ports of a node, which must be known before it starts.
 ///

@@ -46,8 +46,8 @@ final class ClientLibraryTest {
 
     @TempDir private Path folder;
 
-    ClientLibraryTest() throws IOException {
-        port = FreePorts.firstOfARow();
+    ClientLibraryTest() {
+        port = PageFolder.freePorts();
     }
 
     @AfterEach

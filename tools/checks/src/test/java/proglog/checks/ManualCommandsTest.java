@@ -42,7 +42,7 @@ final class ManualCommandsTest {
                         .filter(page -> repository.name(page.path()).contains(chosen))
                         .toList();
         assertThat(pages).isNotEmpty();
-        Iterator<Integer> ports = FreePorts.firstsOfRows(pages.size()).iterator();
+        Iterator<Integer> ports = Stream.generate(PageFolder::freePorts).iterator();
         return pages.stream()
                 .map(page -> {
                     String name = repository.name(page.path());

@@ -70,7 +70,7 @@ final class PageCommandsTest {
                         .filter(page -> Step.of(page).stream().anyMatch(isRun))
                         .toList();
         List<Shell> shells = Shell.chosen();
-        Iterator<Integer> ports = FreePorts.firstsOfRows(pages.size() * shells.size()).iterator();
+        Iterator<Integer> ports = Stream.generate(PageFolder::freePorts).iterator();
         List<DynamicTest> tests = new ArrayList<>();
         for (Shell shell : shells) {
             for (MarkdownFile page : pages) {

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import proglog.FreePorts;
 
 /// A folder in which the commands of one page run, beside those of other pages.
 final class PageFolder {
 
+    private static final int PORTS = 30; // ten for each node of a local cluster
     private static final String CLUSTER = "local-cluster"; // as in a reader's checkout
     private static final String SECOND_CLUSTER = "rescue-cluster"; // of the guide to backups
     private static final String FLAGS = "tools/launcher/jvm.flags";
@@ -59,8 +61,7 @@ final class PageFolder {
     /// that pages may [share][#share].
     static void prepare(Path folder, String commands) throws IOException, InterruptedException {
         mirror(Repository.enclosing().root(), folder);
-        Map<String, String> environment =
-                new HashMap<>(environment(folder, FreePorts.firstOfARow()));
+        Map<String, String> environment = new HashMap<>(environment(folder, freePorts()));
         environment.put("CI", "");
         try {
             Outcome outcome = Outcome.of(folder, environment, List.of("sh", "-c", commands));
@@ -103,6 +104,12 @@ final class PageFolder {
         }
     }
 
+    /// The first of a row of free ports. They have four digits, as on the pages, so that tables
+    /// stay aligned.
+    static int freePorts() {
+        return FreePorts.row(PORTS, 2_000, 10_000).getFirst();
+    }
+
     /// The variables that keep the commands of a page in `folder` and on its own ports.
     static Map<String, String> environment(Path folder, int firstPort) {
         Map<String, Integer> ports = ports(firstPort);
@@ -131,7 +138,7 @@ final class PageFolder {
     /// ones, since `./proglog up` counts.
     static Map<String, Integer> ports(int first) {
         Map<String, Integer> ports = new HashMap<>();
-        for (int offset : FreePorts.ROW) {
+        for (int offset = 0; offset < PORTS; offset++) {
             ports.put(String.valueOf(8400 + offset), first + offset);
         }
         ports.put("8080", ports.get("8400"));

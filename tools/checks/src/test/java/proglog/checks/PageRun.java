@@ -52,7 +52,7 @@ final class PageRun {
     /// The same for all steps of a page that needs no preparation.
     static String difference(MarkdownFile page, Shell shell, Path folder)
             throws IOException, InterruptedException {
-        return difference(page, shell, _ -> true, _ -> {}, folder, FreePorts.firstOfARow());
+        return difference(page, shell, _ -> true, _ -> {}, folder, PageFolder.freePorts());
     }
 
     /// Makes what a step needs, and its page does not show.

@@ -206,7 +206,7 @@ final class ProjectTest {
     @Test
     void aBreakpointInTheReadersCodeIsHit() throws Exception {
         learn("solution", "1a", "--take");
-        int port = FreePorts.firstOfARow();
+        int port = PageFolder.freePorts();
         ProcessBuilder builder =
                 new ProcessBuilder(ROOT.resolve("learn").toString(), "check", "1a", "--debug")
                         .redirectErrorStream(true)

@@ -66,7 +66,7 @@ final class WalkTest {
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("PROGLOG_LEARN", folder.resolve("reader").toString());
         environment.put("PROGLOG_CLUSTER_DIR", folder.resolve("cluster").toString());
-        environment.put("PROGLOG_PORT", String.valueOf(FreePorts.firstOfARow()));
+        environment.put("PROGLOG_PORT", String.valueOf(PageFolder.freePorts()));
     }
 
     @AfterEach

@@ -26,7 +26,7 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import proglog.cli.FreePorts;
+import proglog.FreePorts;
 import proglog.security.TlsFiles;
 import proglog.v1.Server;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.Network;
 import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.utility.DockerImageName;
-import proglog.cli.FreePorts;
+import proglog.FreePorts;
 
 /// The image in place of `apache/kafka`, as docs/guides/develop-and-test.md shows it.
 @NeedsEngine

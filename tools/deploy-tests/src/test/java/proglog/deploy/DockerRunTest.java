@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import proglog.cli.FreePorts;
+import proglog.FreePorts;
 
 /// `dev` under `docker run`: its JVM, its users, and how long it keeps its data.
 @NeedsEngine
@@ -21,7 +21,7 @@ final class DockerRunTest {
     private static final String ANY_USER = "--user=1000680000:0"; // as OpenShift assigns one
 
     private final String name = "dev-" + UUID.randomUUID(); // of the container, and of its volume
-    private final int port = FreePorts.row(1).getFirst();
+    private final int port = FreePorts.any();
     private final String address = "127.0.0.1:" + port;
 
     @AfterEach

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import proglog.cli.FreePorts;
+import proglog.FreePorts;
 
 /// Streams, Spring and Connect run beside each other on three nodes. Each turns the nth input into
 /// the result n: Streams counts a word, Spring forwards an order, and Connect reads a line.
@@ -51,7 +51,7 @@ final class ExactlyOnceTest {
         applications = Applications.download(cluster, directory);
         cluster.proglog("up");
         proglog = Clients.connect(cluster.clientSettings());
-        rest = "http://127.0.0.1:" + FreePorts.row(1).getFirst();
+        rest = "http://127.0.0.1:" + FreePorts.any();
         lines = Files.createFile(directory.resolve("lines.txt"));
         var topics =
                 Stream.of("text", "counts", "orders", "shipped", "lines")

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
-import proglog.cli.FreePorts;
+import proglog.FreePorts;
 
 /// Kafka Streams, Kafka Connect, MirrorMaker 2, and the calls of Flink's and Iceberg's sinks,
 /// against one cluster of three nodes with TLS.
@@ -257,7 +257,7 @@ final class KafkaApplicationsTest {
     void connectKeepsItsConnectorsAndOffsetsThroughARestart() throws Exception {
         Path in = Files.writeString(directory.resolve("source.txt"), "1\n2\n3\n");
         Path out = Files.createFile(directory.resolve("sink.txt"));
-        String rest = "http://127.0.0.1:" + FreePorts.row(1).getFirst();
+        String rest = "http://127.0.0.1:" + FreePorts.any();
         try (Program worker = applications.worker(rest, "")) {
             worker.await(() -> Applications.putConnector(rest, "FileStreamSink", out, ""));
             worker.await(() -> Applications.putConnector(rest, "FileStreamSource", in, ""));

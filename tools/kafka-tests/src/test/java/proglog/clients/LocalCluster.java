@@ -11,7 +11,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Assumptions;
-import proglog.cli.FreePorts;
+import proglog.FreePorts;
 
 /// The place of a cluster of `./proglog up`, and of the programs that use it. Immutable.
 public final class LocalCluster {

@@ -22,6 +22,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import proglog.Deadline;
+import proglog.FreePorts;
 import proglog.bench.Await;
 import proglog.bench.Logging;
 import proglog.bench.MachineInfo;
@@ -29,7 +30,6 @@ import proglog.bench.Numbers;
 import proglog.bench.ResidentMemory;
 import proglog.bench.Samples;
 import proglog.bench.Scratch;
-import proglog.cli.FreePorts;
 import proglog.storage.PortableFiles;
 
 /// `proglog bench dev`: the start, the memory and the time for [ApplicationTests] of `proglog dev`,
@@ -134,7 +134,7 @@ public final class DevBench implements Callable<Integer> {
 
     private static Launch startOurs(Path home) throws IOException {
         String launcher = Path.of(System.getenv("PROGLOG_HOME"), "proglog").toString();
-        int port = FreePorts.row(1).getFirst();
+        int port = FreePorts.any();
         List<String> command =
                 List.of(launcher, "dev", "--port=" + port, "--rpc-port=0", "--data-dir=data");
         return new Launch(System.nanoTime(), Server.start(command, home), port);

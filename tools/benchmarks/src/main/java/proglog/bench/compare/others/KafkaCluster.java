@@ -16,9 +16,9 @@ import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartitionInfo;
+import proglog.FreePorts;
 import proglog.bench.Await;
 import proglog.bench.compare.events.Brokers;
-import proglog.cli.FreePorts;
 
 /// Three processes that serve Kafka's clients, in the order of their numbers as brokers. For one
 /// thread only.
