@@ -297,8 +297,7 @@ record Layers(String root) {
                         "proglog.logs.v1",
                         "proglog.named.v1",
                         "proglog.agent.v1",
-                        "proglog.console.v1",
-                        "proglog.bench.etcd.v3")
+                        "proglog.console.v1")
                 .should(new BeInANullMarkedPackage());
     }
 
