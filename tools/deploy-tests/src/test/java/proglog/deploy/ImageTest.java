@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Network;
 import proglog.loadbalance.Message;
@@ -126,13 +128,15 @@ final class ImageTest {
         }
     }
 
-    @Test
-    void noClassNamesTheMessagesThatTheImageLeavesOut() throws IOException {
-        Pattern leftOut =
-                Pattern.compile(
-                        "com/google/(api|apps|cloud|geo|logging|longrunning|shopping|type)/");
+    @ParameterizedTest
+    @CsvSource({
+        "com/google/(api|apps|cloud|geo|logging|longrunning|shopping|type)/, proto-google-common-.*",
+        "org/apache/commons/math3/, (commons-math3|atomix)-.*"
+    })
+    void noOtherJarNamesWhatTheImageLeavesOut(String packages, String exempt) throws IOException {
+        Pattern leftOut = Pattern.compile(packages);
         for (Path jar : jars()) {
-            if (!jar.getFileName().toString().startsWith("proto-google-common-protos")) {
+            if (!jar.getFileName().toString().matches(exempt)) {
                 try (ZipInputStream in = new ZipInputStream(Files.newInputStream(jar))) {
                     for (ZipEntry entry; (entry = in.getNextEntry()) != null; ) {
                         String bytes = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
