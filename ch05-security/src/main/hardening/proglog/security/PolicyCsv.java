@@ -35,7 +35,7 @@ record PolicyCsv(char separator) {
                         .setDelimiter(separator)
                         .setIgnoreSurroundingSpaces(true)
                         .setTrailingData(true)
-                        .build();
+                        .get();
         List<String> fields = new ArrayList<>();
         try (CSVParser parser = CSVParser.parse(line, format)) {
             parser.forEach(row -> row.forEach(field -> fields.add(field.strip())));
