@@ -44,6 +44,7 @@
     <module>ch08-consensus/engines/jraft</module>
     <module>ch08-consensus/engines/atomix</module>
     <module>ch08-consensus</module>
+    <module>ch08-consensus/simulator</module>
     <module>ch09-loadbalance</module>
     <module>broker/topics</module>
     <module>broker/kafka</module>
@@ -257,6 +258,11 @@
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
+        <artifactId>ch08-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
         <artifactId>ch08-engine-api</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -283,12 +289,12 @@
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
-        <artifactId>ch10-kafka</artifactId>
+        <artifactId>broker-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
-        <artifactId>ch10-logs</artifactId>
+        <artifactId>broker-topics</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -891,29 +897,6 @@
                   </excludes>
                 </bannedDependencies>
               </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- src/main/java holds a chapter's core; these folders hold the rest of the same packages
-           (docs/development/architecture.md). -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.9.1</version>
-        <executions>
-          <execution>
-            <id>source-directories</id>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>src/main/support</source>
-                <source>src/main/hardening</source>
-                <source>src/main/cli</source>
-              </sources>
-              <skipAddSourceIfMissing>true</skipAddSourceIfMissing>
             </configuration>
           </execution>
         </executions>

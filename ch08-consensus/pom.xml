@@ -18,7 +18,7 @@
     <tests.host>ch10-deploy</tests.host>
     <tests.flags>@../tools/launcher/tls-test.flags</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
-    <pit.excludedClasses>*.Main,*.ReplicatedNode,*.NodeWiring,*.NodeCommand,*.NodeOptions,*.NodeConfig,*.Repair,*.Rejoin,proglog.raft.sim.*,*.course.Course*,*.course.CallerDuties*,*.course.ClusterChanges*,*.course.OutputStore*,*.course.PeerMessages*,*.course.RaftThread*,*.course.Snapshots*</pit.excludedClasses>
+    <pit.excludedClasses>*.Main,*.ReplicatedNode,*.NodeWiring,*.NodeCommand,*.NodeOptions,*.NodeConfig,*.Repair,*.Rejoin,*.course.Course*,*.course.CallerDuties*,*.course.ClusterChanges*,*.course.OutputStore*,*.course.PeerMessages*,*.course.RaftThread*,*.course.Snapshots*</pit.excludedClasses>
     <pit.score>85</pit.score>
     <pit.processes>4</pit.processes>
   </properties>

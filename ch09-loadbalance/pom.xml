@@ -17,7 +17,7 @@
   <properties>
     <tests.host>ch10-deploy</tests.host>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
-    <pit.excludedClasses>*.v1.*,*.Main,*.ClusterService,*.StallWatch,*.NamedCall,*.NamedCall$*,*.Topic,*.TopicConsumer,*.TopicProducer,*.PartitionReader</pit.excludedClasses>
+    <pit.excludedClasses>*.v1.*,*.Main,*.ClusterService,*.StallWatch,*.PartitionCall,*.PartitionCall$*,*.Topic,*.TopicConsumer,*.TopicProducer,*.PartitionReader</pit.excludedClasses>
     <pit.score>85</pit.score>
     <pit.excludedTests>none</pit.excludedTests>
   </properties>

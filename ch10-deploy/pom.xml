@@ -17,7 +17,7 @@
   <properties>
     <tests.flags>@../tools/launcher/tls-test.flags</tests.flags>
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
-    <pit.excludedClasses>*.v1.*,*.LocalCluster*,*.RunningNode*,*.ListeningProcess*,*.ClusterLock*,*.Rehearsal*,*.ClientCommand*,*.ClusterConnection*,*.TopicConsumeCommand*,*.ServersCommand*,*.BackupCommand*,*.RestoreCommand*,*.RecoverCommand*,*.ServeCommand*,*.StatusCommand*,*.UpCommand*,*.DownCommand*,*.KillCommand*,*.StartCommand*,*.agent.Agent,*.agent.Broker,*.agent.Restore,*.DevCommand*,*.DevNode*,*.MoveCommand*,*.ProcessControl,*.ReadyWait,*.BackupProgress*,*.NamedBackups*,*.LastEntries,*.HttpLogs,*.PeerStatusClient,*.PartitionRoutes*,*.GroupRoutes*,*.TopicRoutes*,*.TopicLogs*,*.TopicPositions*</pit.excludedClasses>
+    <pit.excludedClasses>*.v1.*,*.LocalCluster*,*.RunningNode*,*.ListeningProcess*,*.ClusterLock*,*.Rehearsal*,*.ClientCommand*,*.ClusterConnection*,*.TopicConsumeCommand*,*.ServersCommand*,*.BackupCommand*,*.RestoreCommand*,*.RecoverCommand*,*.ServeCommand*,*.StatusCommand*,*.UpCommand*,*.DownCommand*,*.KillCommand*,*.StartCommand*,*.agent.Agent,*.agent.Broker,*.agent.Restore,*.DevCommand*,*.DevNode*,*.MoveCommand*,*.ProcessControl,*.ReadyWait,*.BackupProgress*,*.PartitionBackups*,*.LastEntries,*.HttpLogs,*.PeerStatusClient,*.PartitionRoutes*,*.GroupRoutes*,*.TopicRoutes*,*.PartitionsOfTopic*,*.TopicPositions*</pit.excludedClasses>
     <pit.score>85</pit.score>
     <pit.excludedTests>*ServeProcessTest,*BrowserTest,*RollingRestartTest</pit.excludedTests>
   </properties>
@@ -81,11 +81,11 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
-      <artifactId>ch10-kafka</artifactId>
+      <artifactId>broker-kafka</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
-      <artifactId>ch10-logs</artifactId>
+      <artifactId>broker-topics</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -209,36 +209,6 @@
       </resource>
     </resources>
     <plugins>
-      <!-- The command line has a directory for each subject: see src/main/cli/README.md. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>source-directories</id>
-            <configuration>
-              <sources>
-                <source>src/main/support</source>
-                <source>src/main/hardening</source>
-                <source>src/main/console</source>
-                <source>src/main/cli/main</source>
-                <source>src/main/cli/users</source>
-                <source>src/main/cli/local</source>
-                <source>src/main/cli/backup</source>
-                <source>src/main/cli/topics</source>
-                <source>src/main/cli/dev</source>
-                <source>src/main/cli/cluster</source>
-                <source>src/main/cli/groups</source>
-                <source>src/main/cli/records</source>
-                <source>src/main/cli/client</source>
-                <source>src/main/cli/processes</source>
-                <source>src/main/cli/settings</source>
-                <source>src/main/cli/terminal</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- the browser, for the tests of the book -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

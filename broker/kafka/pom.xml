@@ -11,7 +11,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>ch10-kafka</artifactId>
+  <artifactId>broker-kafka</artifactId>
   <name>Proglog broker: Kafka's protocol</name>
   <description>A port on which Kafka's clients and tools use the topics.</description>
 
@@ -67,7 +67,7 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
-      <artifactId>ch10-logs</artifactId>
+      <artifactId>broker-topics</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -145,35 +145,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- A directory for each subject: see ../README.md. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>source-directories</id>
-            <configuration>
-              <sources>
-                <source>src/main/faults</source>
-                <source>src/main/admin</source>
-                <source>src/main/transactions</source>
-                <source>src/main/groups</source>
-                <source>src/main/epochs</source>
-                <source>src/main/produce</source>
-                <source>src/main/fetch</source>
-                <source>src/main/listeners</source>
-                <source>src/main/login</source>
-                <source>src/main/network</source>
-                <source>src/main/permissions</source>
-                <source>src/main/protocol</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -11,7 +11,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>ch10-logs</artifactId>
+  <artifactId>broker-topics</artifactId>
   <name>Proglog broker: topics</name>
   <description>Topics, whose partitions are Raft groups of three replicas.</description>
 
@@ -138,52 +138,6 @@
 
   <build>
     <plugins>
-      <!-- A directory for each subject: see ../README.md. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>source-directories</id>
-            <configuration>
-              <sources>
-                <source>src/main/warnings</source>
-                <source>src/main/reach</source>
-                <source>src/main/expiry</source>
-                <source>src/main/backups</source>
-                <source>src/main/services</source>
-                <source>src/main/permissions</source>
-                <source>src/main/access</source>
-                <source>src/main/replicas</source>
-                <source>src/main/decisions</source>
-                <source>src/main/placement</source>
-                <source>src/main/cluster</source>
-                <source>src/main/compaction</source>
-                <source>src/main/isolation</source>
-                <source>src/main/partition</source>
-                <source>src/main/transactions</source>
-                <source>src/main/producers</source>
-                <source>src/main/groups</source>
-                <source>src/main/batches</source>
-                <source>src/main/catalogue</source>
-                <source>src/main/shares</source>
-                <source>src/main/disk</source>
-              </sources>
-            </configuration>
-          </execution>
-          <execution>
-            <id>simulator</id>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>src/test/simulator</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>

@@ -181,21 +181,9 @@
             <configuration>
               <compileSourceRoots>
                 <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/java</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/support</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/hardening</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch01-http-log/src/main/cli</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/java</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/support</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/hardening</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch04-grpc/src/main/cli</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/java</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/support</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/hardening</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch05-security/src/main/cli</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/java</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/support</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/hardening</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../../ch09-loadbalance/src/main/cli</compileSourceRoot>
                 <compileSourceRoot>${project.build.directory}/generated-sources/protobuf</compileSourceRoot>
               </compileSourceRoots>
               <includes>
@@ -203,6 +191,9 @@
                 <include>proglog/loadbalance/*Provider.java</include>
                 <include>proglog/grpc/*Provider.java</include>
                 <include>proglog/package-info.java</include>
+                <include>proglog/background/package-info.java</include>
+                <include>proglog/limits/package-info.java</include>
+                <include>proglog/text/package-info.java</include>
                 <include>proglog/grpc/package-info.java</include>
                 <include>proglog/security/package-info.java</include>
                 <include>proglog/loadbalance/package-info.java</include>
@@ -249,12 +240,12 @@
               <target>
                 <delete dir="${project.build.sourceDirectory}"/>
                 <copy todir="${project.build.sourceDirectory}">
-                  <fileset dir="../.." includes="ch*/src/main/*/proglog/**/*.java">
+                  <fileset dir="../.." includes="ch*/src/main/java/proglog/**/*.java">
                     <present targetdir="${project.build.outputDirectory}">
-                      <regexpmapper from="^ch[^/]*/src/main/[^/]*/(.*)\.java$" to="\1.class" handledirsep="true"/>
+                      <regexpmapper from="^ch[^/]*/src/main/java/(.*)\.java$" to="\1.class" handledirsep="true"/>
                     </present>
                   </fileset>
-                  <regexpmapper from="^ch[^/]*/src/main/[^/]*/(.*)$" to="\1" handledirsep="true"/>
+                  <regexpmapper from="^ch[^/]*/src/main/java/(.*)$" to="\1" handledirsep="true"/>
                 </copy>
               </target>
             </configuration>

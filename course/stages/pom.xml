@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
+      <artifactId>ch08-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.proglog</groupId>
       <artifactId>ch08-engine-jraft</artifactId>
     </dependency>
     <dependency>

@@ -70,6 +70,11 @@
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
+        <artifactId>ch08-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
         <artifactId>ch08-engine-api</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -95,12 +100,12 @@
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
-        <artifactId>ch10-kafka</artifactId>
+        <artifactId>broker-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
-        <artifactId>ch10-logs</artifactId>
+        <artifactId>broker-topics</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

@@ -103,7 +103,7 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
-      <artifactId>ch10-kafka</artifactId>
+      <artifactId>broker-kafka</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

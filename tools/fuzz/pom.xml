@@ -44,12 +44,12 @@
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
-      <artifactId>ch10-logs</artifactId>
+      <artifactId>broker-topics</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.proglog</groupId>
-      <artifactId>ch10-kafka</artifactId>
+      <artifactId>broker-kafka</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -90,34 +90,6 @@
 
   <build>
     <plugins>
-      <!-- A directory for each subject: see README.md. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>source-directories</id>
-            <configuration>
-              <sources>
-                <source>src/main/backups</source>
-                <source>src/main/membership</source>
-                <source>src/main/expiry</source>
-                <source>src/main/node</source>
-                <source>src/main/storage</source>
-                <source>src/main/rpc</source>
-                <source>src/main/conflicts</source>
-                <source>src/main/catchup</source>
-                <source>src/main/transport</source>
-                <source>src/main/snapshots</source>
-                <source>src/main/log</source>
-                <source>src/main/entries</source>
-                <source>src/main/internals</source>
-                <source>src/main/threads</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- SOFAJRaft's messages, compiled again: those in its jar come from an old protoc with a known vulnerability.
            Ours must come before its jar on the class path. -->
       <plugin>

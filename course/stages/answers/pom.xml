@@ -38,6 +38,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>answers</id>

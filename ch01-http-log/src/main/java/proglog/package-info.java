@@ -13,6 +13,13 @@
 /// does not know whether its append was stored retries it with the same [ProducerSequence], and
 /// [Producers] finds the offsets of the original append, which makes the retry idempotent.
 ///
+/// ## The classes
+///
+/// Besides those above, an [Appender] begins a batch without waiting for the one before it, and a
+/// [HostPort] names a server. `proglog.http` serves a log. The packages `background`, `limits` and
+/// `text` have what the servers and commands of all chapters share, and a first reading can skip
+/// them.
+///
 /// ## What it leaves out
 ///
 /// - There are no keys, topics or partitions. A total order means that appends are serialized.

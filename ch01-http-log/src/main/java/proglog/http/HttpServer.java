@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
-import proglog.RequestMemory;
+import proglog.limits.RequestMemory;
 
 /// An HTTP/1.1 server. Netty reads and writes; each request is handled on its own virtual thread.
 /// Thread-safe.

@@ -9,7 +9,17 @@
 ///
 /// Netty reads and writes the sockets. Each request runs on a virtual thread, so a handler may
 /// block. The server does not trust its clients: a connection has one request at a time, and sizes,
-/// times and memory are limited. Those limits are in the source directory `hardening`.
+/// times and memory are limited.
+///
+/// ## The classes
+///
+/// Read those above first. The others are for:
+///
+/// - **Handlers.** A [Handler] turns a [Request] into a [Response], and a [Filter] runs before it.
+///   [Json] reads and writes the bodies, and a [BodyStream] is one that is sent piece by piece.
+/// - **Limits.** [HttpLimits] lists them. [Connection] handles one request after the other,
+///   [Timeouts] ends a client that is too slow, and [BodyMemoryLimiter] reserves memory.
+/// - **TLS,** for the admin port of later chapters: [Entrance] and [OptionalTls].
 ///
 /// ## What it leaves out
 ///

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import proglog.Background;
 import proglog.Bytes;
 import proglog.InMemoryLog;
-import proglog.RequestMemory;
+import proglog.limits.RequestMemory;
 
 /// Many large requests at the same time do not exhaust the memory.
 final class BodyMemoryLimiterTest {

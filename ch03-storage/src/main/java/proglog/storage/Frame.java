@@ -31,7 +31,7 @@ import proglog.ProducerSequence;
 ///
 /// A frame without records is a sync marker: it only records the position up to which the file is
 /// synced.
-final class Frame {
+public final class Frame {
 
     // Where each field begins. The length is at 0.
     static final int CHECKSUM_AT = 4;
@@ -44,8 +44,8 @@ final class Frame {
     static final int SEQUENCE_AT = 48;
 
     static final int HEADER_BYTES = 8;
-    static final int OVERHEAD_BYTES = 56;
-    static final int RECORD_OVERHEAD_BYTES = 4;
+    public static final int OVERHEAD_BYTES = 56;
+    public static final int RECORD_OVERHEAD_BYTES = 4;
 
     /// Records are added to a frame until it reaches this size. A read loads the whole frame.
     static final int TARGET_BYTES = 4096;
@@ -77,7 +77,7 @@ final class Frame {
         return (int) INT.get(bytes, at + CHECKSUM_AT);
     }
 
-    static long firstOffset(byte[] bytes, int at) {
+    public static long firstOffset(byte[] bytes, int at) {
         return (long) LONG.get(bytes, at + FIRST_OFFSET_AT);
     }
 
@@ -85,43 +85,43 @@ final class Frame {
         return (long) LONG.get(bytes, at + SYNCED_AT);
     }
 
-    long position() {
+    public long position() {
         return position;
     }
 
     /// Where the next frame begins.
-    long end() {
+    public long end() {
         return position + HEADER_BYTES + length(bytes, at);
     }
 
-    long firstOffset() {
+    public long firstOffset() {
         return firstOffset(bytes, at);
     }
 
     /// The offset after the last record.
-    long nextOffset() {
+    public long nextOffset() {
         return firstOffset() + count();
     }
 
-    Instant time() {
+    public Instant time() {
         return time;
     }
 
     /// The position up to which the file was synced before this frame was written.
-    long synced() {
+    public long synced() {
         return synced(bytes, at);
     }
 
-    int count() {
+    public int count() {
         return (int) INT.get(bytes, at + COUNT_AT);
     }
 
     /// Whether the batch continues in the next frame.
-    boolean hasMore() {
+    public boolean hasMore() {
         return (int) INT.get(bytes, at + MORE_AT) > 0;
     }
 
-    ProducerSequence sequence() {
+    public ProducerSequence sequence() {
         long producer = (long) LONG.get(bytes, at + PRODUCER_AT);
         return producer == 0
                 ? ProducerSequence.NONE
@@ -129,12 +129,12 @@ final class Frame {
     }
 
     /// Where the first record begins in the array. [#after] finds the following records.
-    int firstRecord() {
+    public int firstRecord() {
         return at + OVERHEAD_BYTES;
     }
 
     /// Where the record after the one at `record` begins in the array.
-    int after(int record) {
+    public int after(int record) {
         return record + RECORD_OVERHEAD_BYTES + (int) INT.get(bytes, record);
     }
 
@@ -144,7 +144,7 @@ final class Frame {
     }
 
     /// The record at `record` in the array, sharing the array.
-    LogRecord record(int record, long offset) {
+    public LogRecord record(int record, long offset) {
         return new LogRecord(offset, time, value(record));
     }
 
@@ -159,7 +159,7 @@ final class Frame {
     }
 
     /// Whether the number and the lengths of the records match the length of the frame.
-    boolean isFilled() {
+    public boolean isFilled() {
         int end = at + HEADER_BYTES + length(bytes, at);
         int record = firstRecord();
         for (int i = 0; i < count(); i++) {
@@ -175,7 +175,7 @@ final class Frame {
     }
 
     /// The stored checksum, which was verified.
-    int checksum() {
+    public int checksum() {
         return storedChecksum(bytes, at);
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// The reader loads many frames at once from an unmapped file, and one frame at a time from a
 /// mapped file. Frames share the array that they were read into, which the reader never overwrites.
-final class FrameReader {
+public final class FrameReader {
 
     private static final byte[] NOTHING = {};
 
@@ -22,7 +22,7 @@ final class FrameReader {
     private Optional<LentMemory> lent = Optional.empty();
     private long expected; // size of the next frame: known, or a guess from the last one
 
-    FrameReader(Store store, long position) {
+    public FrameReader(Store store, long position) {
         this(store, position, 0);
     }
 
@@ -46,13 +46,13 @@ final class FrameReader {
     }
 
     /// Where the next frame begins.
-    long position() {
+    public long position() {
         return position;
     }
 
     /// Reads the next frame. It must end at or before `limit`, and its first record must have this
     /// `offset`.
-    Frame next(long limit, long offset) throws IOException, DamagedFrameException {
+    public Frame next(long limit, long offset) throws IOException, DamagedFrameException {
         if (limit - position < Frame.OVERHEAD_BYTES) {
             throw new DamagedFrameException(
                     position, "a frame", (limit - position) + " bytes before the end");

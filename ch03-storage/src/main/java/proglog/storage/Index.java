@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
 /// it truncates the file to its real size. Entries are read through the mapping but written through
 /// the file, so a full disk causes an `IOException`, and not a fault during a memory access. One
 /// thread at a time writes. Any number of threads read the published entries.
-final class Index implements AutoCloseable {
+public final class Index implements AutoCloseable {
 
-    static final int ENTRY_BYTES = 12;
+    public static final int ENTRY_BYTES = 12;
 
     private static final Logger logger = LoggerFactory.getLogger(Index.class);
 
@@ -25,7 +25,7 @@ final class Index implements AutoCloseable {
     private static final int TAIL_ENTRIES = 1024;
 
     /// Where the frame with this first offset begins. The offset is relative to the segment's base.
-    record Entry(int relativeOffset, long position) {}
+    public record Entry(int relativeOffset, long position) {}
 
     private final Disk disk;
     private final Path path;

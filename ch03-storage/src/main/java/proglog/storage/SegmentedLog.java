@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import proglog.BackgroundThread;
 import proglog.Batch;
 import proglog.Bytes;
 import proglog.CommitLog;
@@ -22,6 +21,7 @@ import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
+import proglog.background.BackgroundThread;
 
 /// A log that keeps its records in files, in one directory. Thread-safe.
 ///
@@ -102,7 +102,7 @@ public final class SegmentedLog implements CommitLog {
         return open(new LocalDisk(), directory, config, clock, new FailSafeListener(listener));
     }
 
-    static SegmentedLog open(
+    public static SegmentedLog open(
             Disk disk,
             Path directory,
             SegmentedLogConfig config,

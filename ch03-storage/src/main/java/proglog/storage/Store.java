@@ -16,7 +16,7 @@ import proglog.CorruptLogException;
 /// A file of frames. An append returns a file position, and a read takes file positions.
 ///
 /// One thread at a time writes. Any number of threads read what was published to them.
-final class Store implements Closeable {
+public final class Store implements Closeable {
 
     private static final Logger logger = LoggerFactory.getLogger(Store.class);
 
@@ -75,7 +75,7 @@ final class Store implements Closeable {
     }
 
     /// Opens the store read-only, because the process may lack the permission to write.
-    static Store openToRead(Disk disk, SegmentFiles files) throws IOException {
+    public static Store openToRead(Disk disk, SegmentFiles files) throws IOException {
         return open(disk, files, disk.open(files.store(), StandardOpenOption.READ));
     }
 
@@ -136,7 +136,7 @@ final class Store implements Closeable {
     }
 
     /// Whether there is nothing but zeros from `position` on.
-    boolean isBlankFrom(long position) throws IOException {
+    public boolean isBlankFrom(long position) throws IOException {
         byte[] blank = new byte[CHUNK_BYTES];
         for (long at = position; at < size; at += CHUNK_BYTES) {
             byte[] chunk = read(at, Math.min(size, at + CHUNK_BYTES));
@@ -148,7 +148,7 @@ final class Store implements Closeable {
     }
 
     /// Reads the bytes from `from` up to, not including, `to`.
-    byte[] read(long from, long to) throws IOException {
+    public byte[] read(long from, long to) throws IOException {
         if (map.isPresent() && to - from <= MAX_MAPPED_BYTES) {
             return map.get().bytes().asSlice(from, to - from).toArray(ValueLayout.JAVA_BYTE);
         }
@@ -232,16 +232,16 @@ final class Store implements Closeable {
         }
     }
 
-    Path path() {
+    public Path path() {
         return path;
     }
 
-    StoreHeader header() {
+    public StoreHeader header() {
         return header;
     }
 
     /// The position of the next frame.
-    long size() {
+    public long size() {
         return size;
     }
 

@@ -11,7 +11,7 @@ import proglog.CorruptLogException;
 ///
 /// Corruption in the last batch of a log that was not closed cleanly looks like a torn write,
 /// because no frame follows that batch.
-final class TornWriteCheck {
+public final class TornWriteCheck {
 
     private static final int WINDOW_BYTES = 1024 * 1024;
 
@@ -42,12 +42,12 @@ final class TornWriteCheck {
 
     /// The position of an intact frame that shows that the position `damaged` was synced before; -1
     /// when there is none. `offset` is the first offset of the invalid frame.
-    static long witness(Store store, long damaged, long offset) throws IOException {
+    public static long witness(Store store, long damaged, long offset) throws IOException {
         return new TornWriteCheck(store, damaged, offset).find(damaged);
     }
 
     /// The position of the next intact frame after the position `damaged`; -1 when there is none.
-    static long next(Store store, long damaged, long offset) throws IOException {
+    public static long next(Store store, long damaged, long offset) throws IOException {
         return new TornWriteCheck(store, damaged, offset).find(-1);
     }
 

@@ -16,6 +16,18 @@
 /// from a torn write, which is truncated ([TornWriteCheck]). All file access goes through a [Disk],
 /// into which tests inject faults.
 ///
+/// **The classes.** Read [Frame], [Store], [Index] and [Segment] first, then [LogWriter],
+/// [Recovery] and [SegmentedLog]. The commands are in the package `cli`. The other classes are for:
+///
+/// - Settings and events: [SegmentedLogConfig], [SyncPolicy] and [StorageListener].
+/// - The files' formats, and reading them: [StoreHeader], [IndexFooter], [LogLoader] and
+///   [SegmentCursor].
+/// - Deleting records: [Truncation], and [AgeLimit] with a [RetentionClock] that distrusts the
+///   system clock.
+/// - Disks that fail: [WriteState] says whether the log may be written to, [LostWrites] repairs a
+///   file after a failed sync, and [DurableFiles] makes a change survive a power failure.
+/// - Copies, for the snapshots and backups of later chapters: [LogCopy] and [StoreStream].
+///
 /// **What it leaves out, and what that costs.**
 ///
 /// - The log is not replicated. Corruption is detected, but repair needs the replicas of chapter 8.

@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// A failed write leaves half of its bytes in the file, as a real one can. Like every file in a
 /// test, its files obey the rules of Windows: see [OpenFiles].
-final class FaultyDisk implements Disk {
+public final class FaultyDisk implements Disk {
 
     /// The operations that can fail.
-    enum Operation {
+    public enum Operation {
         OPEN,
         READ,
         WRITE,
@@ -28,7 +28,7 @@ final class FaultyDisk implements Disk {
 
     /// Called before each operation on `path`. It may throw or wait.
     @FunctionalInterface
-    interface Fault {
+    public interface Fault {
         void before(Operation operation, Path path, long bytes) throws IOException;
     }
 
@@ -42,7 +42,7 @@ final class FaultyDisk implements Disk {
     private volatile Path forgotten = Path.of(""); // written by the test
 
     /// A disk with real syncs.
-    FaultyDisk() {
+    public FaultyDisk() {
         this(true);
     }
 
@@ -51,17 +51,17 @@ final class FaultyDisk implements Disk {
     }
 
     /// A disk that ignores syncs. It is faster, and enough for tests without power cuts.
-    static FaultyDisk volatileDisk() {
+    public static FaultyDisk volatileDisk() {
         return new FaultyDisk(false);
     }
 
     /// Calls `next` before each operation from now on.
-    void breakWith(Fault next) {
+    public void breakWith(Fault next) {
         fault = next;
     }
 
     /// Lets all operations of this kind fail with this message.
-    void fail(Operation broken, String message) {
+    public void fail(Operation broken, String message) {
         breakWith((operation, _, _) -> {
             if (operation == broken) {
                 throw new IOException(message);
@@ -70,18 +70,18 @@ final class FaultyDisk implements Disk {
     }
 
     /// The number of open files.
-    int openFiles() {
+    public int openFiles() {
         return openFiles.get();
     }
 
     /// Ends all failures.
-    void heal() {
+    public void heal() {
         fault = NONE;
         space.set(Long.MAX_VALUE);
     }
 
     /// Simulates lost writes in the file at `path`.
-    void forget(Path path) {
+    public void forget(Path path) {
         forgotten = path;
     }
 

@@ -16,7 +16,7 @@ import proglog.LogRecord;
 import proglog.OffsetRange;
 
 /// Writes, reads and damages logs for tests. Immutable.
-final class LogFixture {
+public final class LogFixture {
 
     private LogFixture() {}
 
@@ -29,14 +29,14 @@ final class LogFixture {
     }
 
     /// Appends each value in a batch of its own.
-    static void append(SegmentedLog log, String... values) {
+    public static void append(SegmentedLog log, String... values) {
         for (String value : values) {
             log.append(Bytes.utf8(value));
         }
     }
 
     /// All values of the log, read one by one and with a cursor. Fails if the two differ.
-    static List<String> contents(SegmentedLog log) {
+    public static List<String> contents(SegmentedLog log) {
         OffsetRange range = log.offsets();
         List<String> contents = new ArrayList<>();
         try (LogCursor cursor = log.follow(range.first())) {
@@ -56,7 +56,7 @@ final class LogFixture {
     }
 
     /// Copies the files of a log. If it is open, the copy looks as if its process had been killed.
-    static Path copy(Path directory, Path target) throws IOException {
+    public static Path copy(Path directory, Path target) throws IOException {
         Files.createDirectories(target);
         for (Path old : files(target, "")) {
             Files.delete(old);
@@ -79,7 +79,7 @@ final class LogFixture {
         return found;
     }
 
-    static Path store(Path directory, long base) {
+    public static Path store(Path directory, long base) {
         return new SegmentFiles(directory, base).store();
     }
 
@@ -88,7 +88,7 @@ final class LogFixture {
     }
 
     /// Flips one bit of the byte at `position`.
-    static void flip(Path file, int position) throws IOException {
+    public static void flip(Path file, int position) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[position] ^= (byte) (1 << (position % 8));
         Files.write(file, bytes);

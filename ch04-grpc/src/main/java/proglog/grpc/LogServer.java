@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.HostPort;
-import proglog.RequestMemory;
+import proglog.limits.RequestMemory;
 
 /// A gRPC server: Netty reads and writes, and each call runs on a virtual thread. Thread-safe.
 ///

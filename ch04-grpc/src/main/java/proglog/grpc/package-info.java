@@ -15,8 +15,18 @@
 ///    an `ErrorInfo`. Without an `ErrorInfo`, the outcome is unknown if the call was sent, and
 ///    otherwise nothing is stored.
 ///
-/// The other classes of `src/main/java` serve these five. The source directories `support`,
-/// `hardening` (limits, draining) and `cli` (the commands) can be skipped.
+/// ## The classes
+///
+/// Read those five first. The commands are in the package `cli`, and the other classes are for:
+///
+/// - **The server.** [LogServer] runs the service. [RequestQueue] and [InFlightAppends] are the two
+///   halves of a [ProduceStream].
+/// - **The client.** [RemoteCursor] follows a log, and [BatchStream] appends without waiting.
+///   [CallProgressTracer] knows whether a call was sent.
+/// - **Translation.** [Wire] converts messages. [Statuses] turns a log's failure into a status, and
+///   [FailureDetails] turns it back.
+/// - **Limits.** [ServerLimits] lists them. [ConnectionLimiter], [CallMemory] and [UnreadResponses]
+///   enforce them, and [StreamDrainer] ends the streams of a server that stops.
 ///
 /// ## What it leaves out
 ///

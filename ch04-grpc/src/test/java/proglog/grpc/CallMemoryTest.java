@@ -17,7 +17,7 @@ import proglog.Background;
 import proglog.Bytes;
 import proglog.InMemoryLog;
 import proglog.LogUnavailableException;
-import proglog.RequestMemory;
+import proglog.limits.RequestMemory;
 import proglog.v1.ConsumeRequest;
 import proglog.v1.LogGrpc;
 

@@ -19,7 +19,7 @@ import proglog.v1.ProduceRequest;
 import proglog.v1.ProduceResponse;
 
 /// A client's end of a stream, which records the answers. For many threads.
-final class ClientStream<Q, A> extends ClientCall.Listener<A> {
+public final class ClientStream<Q, A> extends ClientCall.Listener<A> {
 
     private final ClientCall<Q, A> call;
     private final List<A> answers = Collections.synchronizedList(new ArrayList<>());
@@ -30,7 +30,7 @@ final class ClientStream<Q, A> extends ClientCall.Listener<A> {
     }
 
     /// A stream that takes all answers.
-    static ClientStream<ProduceRequest, ProduceResponse> produce(Channel channel) {
+    public static ClientStream<ProduceRequest, ProduceResponse> produce(Channel channel) {
         var stream = open(channel, LogGrpc.getProduceStreamMethod(), CallOptions.DEFAULT);
         stream.take(Integer.MAX_VALUE);
         return stream;
@@ -54,7 +54,7 @@ final class ClientStream<Q, A> extends ClientCall.Listener<A> {
         return stream;
     }
 
-    void send(Q message) {
+    public void send(Q message) {
         call.sendMessage(message);
     }
 
@@ -84,7 +84,7 @@ final class ClientStream<Q, A> extends ClientCall.Listener<A> {
     }
 
     /// Waits for the first `count` answers.
-    List<A> answers(int count) {
+    public List<A> answers(int count) {
         Background.until(() -> answers.size() >= count || end.isPresent());
         if (answers.size() < count) {
             throw new AssertionError(
@@ -103,13 +103,13 @@ final class ClientStream<Q, A> extends ClientCall.Listener<A> {
     }
 
     /// Waits for the end.
-    StatusRuntimeException end() {
+    public StatusRuntimeException end() {
         Background.until(this::hasEnded);
         return end.orElseThrow();
     }
 
     /// Waits for the end, and returns its status code.
-    Status.Code code() {
+    public Status.Code code() {
         return end().getStatus().getCode();
     }
 

@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import proglog.grpc.cli.ConsumeOptions;
 
 final class CommandLinesTest {
 

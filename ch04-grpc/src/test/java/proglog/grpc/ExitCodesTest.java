@@ -27,6 +27,9 @@ import proglog.Background;
 import proglog.Bytes;
 import proglog.InMemoryLog;
 import proglog.SettableClock;
+import proglog.grpc.cli.ChannelOptions;
+import proglog.grpc.cli.LogClient;
+import proglog.grpc.cli.Terminal;
 
 /// The exit code of a command says what happened to the records, whatever its input and output do.
 final class ExitCodesTest {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.InMemoryLog;
 import proglog.LogUnavailableException;
+import proglog.grpc.cli.ChannelOptions;
 import proglog.v1.LogGrpc;
 
 /// A client that names its log never reaches another one.

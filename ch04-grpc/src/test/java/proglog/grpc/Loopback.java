@@ -11,7 +11,7 @@ import java.util.Deque;
 import proglog.CommitLog;
 
 /// Servers and channels on the loopback address. It closes all of them in reverse order.
-final class Loopback implements AutoCloseable {
+public final class Loopback implements AutoCloseable {
 
     private final Deque<Runnable> closing = new ArrayDeque<>();
 
@@ -21,7 +21,7 @@ final class Loopback implements AutoCloseable {
     }
 
     /// Starts the server of `builder`.
-    LogServer start(LogServer.Builder builder) {
+    public LogServer start(LogServer.Builder builder) {
         try {
             LogServer server = builder.start(anyPort());
             closing.push(server::close);
@@ -32,7 +32,7 @@ final class Loopback implements AutoCloseable {
     }
 
     /// A server of `log`.
-    LogServer serve(CommitLog log) {
+    public LogServer serve(CommitLog log) {
         return start(LogServer.builder().serve(new LogService(log)));
     }
 
@@ -42,7 +42,7 @@ final class Loopback implements AutoCloseable {
     }
 
     /// A channel to `address`.
-    ManagedChannel channel(InetSocketAddress address) {
+    public ManagedChannel channel(InetSocketAddress address) {
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress(address)
                         .usePlaintext()

@@ -13,6 +13,8 @@ import proglog.Bytes;
 import proglog.InMemoryLog;
 import proglog.LogCursor;
 import proglog.LogRecord;
+import proglog.grpc.cli.ConsumeOptions;
+import proglog.grpc.cli.ShownRecord;
 
 /// Each format of `consume` tells a null from an empty key, value or header value.
 final class NullValuesTest {

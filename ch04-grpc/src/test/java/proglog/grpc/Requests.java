@@ -8,12 +8,12 @@ import proglog.v1.ProduceResponse;
 import proglog.v1.Record;
 
 /// Requests for tests.
-final class Requests {
+public final class Requests {
 
     private Requests() {}
 
     /// Appends one record.
-    static ProduceRequest record(String value) {
+    public static ProduceRequest record(String value) {
         return ProduceRequest.newBuilder()
                 .setRecord(Record.newBuilder().setValue(ByteString.copyFromUtf8(value)))
                 .build();
@@ -25,7 +25,7 @@ final class Requests {
     }
 
     /// Appends a record of `bytes` zeros.
-    static ProduceRequest zeros(int bytes) {
+    public static ProduceRequest zeros(int bytes) {
         return ProduceRequest.newBuilder()
                 .setRecord(Record.newBuilder().setValue(ByteString.copyFrom(new byte[bytes])))
                 .build();

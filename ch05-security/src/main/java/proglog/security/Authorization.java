@@ -8,7 +8,7 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import proglog.VisibleText;
+import proglog.text.VisibleText;
 
 /// Lets a call through if an [Authorizer] permits it, or else ends it as `PERMISSION_DENIED`.
 ///

@@ -79,12 +79,12 @@ public final class CasbinAuthorizer implements Authorizer, AutoCloseable {
     }
 
     /// Whether the rules in effect match the files; false after an invalid change.
-    boolean isNewest() {
+    public boolean isNewest() {
         return rules.isNewest();
     }
 
     /// Checks the files for changes now.
-    void reload() {
+    public void reload() {
         rules.check();
     }
 

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.BackgroundThread;
-import proglog.VisibleText;
+import proglog.background.BackgroundThread;
+import proglog.text.VisibleText;
 
 /// A value that is parsed from a set of files, and parsed again when they change. Thread-safe.
 ///

@@ -13,7 +13,7 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
-import proglog.VisibleText;
+import proglog.text.VisibleText;
 
 /// The client of a call. Two subjects with one name are equal.
 ///

@@ -17,6 +17,19 @@
 /// Certificates and rules are reloaded every second, each as a set of files. An invalid change
 /// leaves the old set active.
 ///
+/// ## The classes
+///
+/// Read those above first, then [Permit], [GuardedCall], [ReloadedFiles] and [CasbinAuthorizer].
+/// The commands are in the package `cli`, and the other classes are for:
+///
+/// - **Keys and certificates.** [TlsFiles] names the files, [PemFile] reads them, and [TlsContexts]
+///   configures TLS from them. [ListenerTls] is for clients that lack TLS 1.3 or a certificate.
+/// - **Handshakes.** [CertificateCheck] checks the other end and its [Role], and
+///   [CertificateDiagnosis] explains a rejection. [CertificateWatch] judges a node's own
+///   certificate, and guards its reloads.
+/// - **The policy.** [AccessModel] and [PolicyParser] check its files, [Rules] is one version of
+///   them, and [AuditLog] records each denial.
+///
 /// ## What it leaves out
 ///
 /// - **Revocation lists and OCSP.** A stolen key works until its certificate expires, its CA is

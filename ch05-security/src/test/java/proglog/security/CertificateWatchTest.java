@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.LoggedLines;
+import proglog.security.cli.Pki;
+import proglog.security.cli.Validity;
 
 final class CertificateWatchTest {
 

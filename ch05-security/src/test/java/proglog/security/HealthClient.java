@@ -10,15 +10,15 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.util.concurrent.TimeUnit;
 
 /// A client that calls a [HealthServer].
-record HealthClient(ManagedChannel channel) implements AutoCloseable {
+public record HealthClient(ManagedChannel channel) implements AutoCloseable {
 
-    static HealthClient connect(int port, ChannelCredentials credentials) {
+    public static HealthClient connect(int port, ChannelCredentials credentials) {
         return new HealthClient(
                 NettyChannelBuilder.forAddress("127.0.0.1", port, credentials).build());
     }
 
     /// Calls the server once, and fails the test unless it is serving.
-    void call() {
+    public void call() {
         HealthGrpc.HealthBlockingStub stub =
                 HealthGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
         ServingStatus status = stub.check(HealthCheckRequest.getDefaultInstance()).getStatus();
@@ -28,7 +28,7 @@ record HealthClient(ManagedChannel channel) implements AutoCloseable {
     }
 
     /// Calls the server once, and returns the failure with its cause, or an empty text.
-    String failure() {
+    public String failure() {
         try {
             call();
             return "";

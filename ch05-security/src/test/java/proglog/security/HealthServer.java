@@ -10,9 +10,9 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /// A gRPC server with the health service only, on a free port.
-record HealthServer(Server server) implements AutoCloseable {
+public record HealthServer(Server server) implements AutoCloseable {
 
-    static HealthServer start(ServerCredentials credentials) throws IOException {
+    public static HealthServer start(ServerCredentials credentials) throws IOException {
         return start(credentials, 10_000);
     }
 
@@ -27,7 +27,7 @@ record HealthServer(Server server) implements AutoCloseable {
                         .start());
     }
 
-    int port() {
+    public int port() {
         return server.getPort();
     }
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import proglog.LoggedLines;
+import proglog.security.cli.Pki;
 
 final class MutualTlsTest {
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import proglog.security.cli.Pki;
 
 /// Host names of Docker and Kubernetes that are invalid in a URI.
 final class OddHostNamesTest {

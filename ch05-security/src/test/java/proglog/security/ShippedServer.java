@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import proglog.InMemoryLog;
 import proglog.grpc.LogServer;
 import proglog.grpc.LogService;
+import proglog.security.cli.CertsCommand;
 
 /// A server with the certificates that `proglog certs` makes, and the shipped access list: what a
 /// client in another language meets.

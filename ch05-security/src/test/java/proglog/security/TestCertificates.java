@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import proglog.security.cli.Pki;
 
 /// Credentials for a server on the loopback address, and for clients with any name.
 final class TestCertificates {

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import proglog.VisibleText;
+import proglog.text.VisibleText;
 
 /// The log line of one call. Thread-safe.
 final class CallLine {

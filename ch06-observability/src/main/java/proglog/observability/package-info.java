@@ -16,6 +16,16 @@
 /// has a timeout and at most one thread. [AdminServer] serves metrics, traces and health on a
 /// second port.
 ///
+/// ## The classes
+///
+/// Read those above first. [ObservedServer] connects them, and the others are for:
+///
+/// - **Metrics.** [Series] lists all of them, and [LogMetrics] and [CallCounters] record some.
+/// - **Traces.** [LogSpans] makes the spans of a log, [RequestSampler] chooses the calls, and
+///   [Otlp] exports spans and metrics.
+/// - **Health.** [CheckRunner] runs one [HealthCheck], and [HealthWatch] runs all periodically.
+/// - **The admin port.** [Routes] leads to [MetricsPage], [HealthPage] and [TracesPage].
+///
 /// ## What it leaves out
 ///
 /// - **Labels for subjects, offsets and addresses.** Any client could create series without bound.

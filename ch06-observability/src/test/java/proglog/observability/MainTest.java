@@ -33,9 +33,9 @@ import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.JavaCommand;
 import proglog.grpc.RemoteLog;
-import proglog.security.CertsCommand;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
+import proglog.security.cli.CertsCommand;
 
 /// The server in a process of its own, as `./proglog run ch06` starts it.
 final class MainTest {

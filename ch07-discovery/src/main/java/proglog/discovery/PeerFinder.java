@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.BackgroundFailures;
-import proglog.BackgroundThread;
+import proglog.background.BackgroundFailures;
+import proglog.background.BackgroundThread;
 
 /// Keeps looking for members: at the seed addresses, at the addresses of failed members, and among
 /// the members that others know. So it finds nodes that start later, that have moved, and that were

@@ -13,6 +13,14 @@
 /// [Replicator] copies the logs of the members. It shows why that is not replication: the copies
 /// are copied again, and no two logs have the same order.
 ///
+/// **The classes.** Read those above first, with [AtomixMembership], which connects them. The
+/// others are for:
+///
+/// - Settings: [MembershipConfig], and [DiscoveryOptions] for a command.
+/// - Connections: [ConnectionPool] keeps them, [PeerFrame] has their format, and each begins with a
+///   [Hello] and a [Verdict].
+/// - Telling nodes apart: [StartId] after a restart, and [ClusterChoice] after a restore.
+///
 /// **What it leaves out, and what that costs.**
 ///
 /// - Members do not agree. Views differ for a while after each change, and for as long as a

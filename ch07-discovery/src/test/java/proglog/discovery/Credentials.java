@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
-import proglog.security.CertsCommand;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
+import proglog.security.cli.CertsCommand;
 
 /// Certificates of one authority, as `proglog certs` makes them.
 final class Credentials {

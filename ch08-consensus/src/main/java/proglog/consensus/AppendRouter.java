@@ -10,9 +10,6 @@ import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerForgottenException;
 import proglog.ProducerSequence;
-import proglog.consensus.routing.Acknowledged;
-import proglog.consensus.routing.Forwarding;
-import proglog.consensus.routing.LeaderWatch;
 
 /// Routes an append to the leader, and retries it while that is safe: if nothing has happened, or
 /// if the batch has a sequence by which the leader detects duplicates. Thread-safe.

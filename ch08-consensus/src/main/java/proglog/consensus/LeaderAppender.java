@@ -16,10 +16,6 @@ import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
-import proglog.consensus.records.AppliedRecords;
-import proglog.consensus.records.RaftLogReader;
-import proglog.consensus.routing.Acknowledged;
-import proglog.consensus.tracing.ReplicationSpans;
 
 /// Proposes batches on the leader. It deduplicates batches that have a sequence, and assigns append
 /// times that never decrease. Thread-safe.

@@ -15,9 +15,6 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.ProducerSequence;
 import proglog.Producers;
-import proglog.consensus.positions.PositionCommand;
-import proglog.consensus.positions.SavedPositions;
-import proglog.consensus.records.AppliedRecords;
 
 /// The state of the log on each node: the next offset, the latest batches of each producer, and the
 /// positions that consumers saved. Thread-safe; only one thread applies commands.

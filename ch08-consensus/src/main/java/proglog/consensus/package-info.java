@@ -1,20 +1,38 @@
-/// A log that is replicated across several nodes.
+/// A log that is replicated across several nodes. Start with [ReplicatedLog], which runs on any
+/// engine: `Consensus` and `StateMachine`, in the engines' half of this package, separate it from
+/// Raft.
 ///
-/// [Consensus] and [StateMachine] (`engines/api`) separate Raft from the log, and [ReplicatedLog]
-/// is the log on any engine. An append takes this path:
+/// **Design.** An append takes this path:
 ///
-/// 1. `AppendRouter` routes the append to the leader, and retries while that is safe.
-/// 2. `LeaderAppender` proposes it as a `BatchCommand`, unless the same batch is in flight or
+/// 1. [AppendRouter] routes the append to the leader ([Forwarding]), and retries while that is
+///    safe.
+/// 2. [LeaderAppender] proposes it as a [BatchCommand], unless the same batch is in flight or
 ///    applied.
-/// 3. When the command is committed, `LogStateMachine` gives its records their offsets on every
+/// 3. When the command is committed, [LogStateMachine] gives its records their offsets on every
 ///    node. It only counts: the same commands in the same order give the same offsets.
-/// 4. `ReadableOffsets` shows the records to readers when they are on this node's disk, too.
+/// 4. [ReadableOffsets] shows the records to readers when they are on this node's disk, too.
 ///
-/// With the default engine, Raft's entries are the only copy of the records. `Voters` and
-/// `VoterChange` turn gossip's members into voters, one change at a time. Programs should use none
-/// of these classes but [ReplicatedLog], although some are public. [NodeCommand] starts a node.
+/// [Voters] and [VoterChange] turn gossip's members into voters, one change at a time. Read these
+/// classes first. The others are for:
 ///
-/// What it leaves out, and what that costs:
+/// - **Records.** [AppliedRecords] says where they are. With the default engine, Raft's entries are
+///   the only copy ([RaftLogReader]); for an engine whose log cannot be read, there is a second one
+///   ([CopiedRecords]). [ReadConsistency] waits until a read is as fresh as its caller asked.
+/// - **More replicated state.** [Positions] has the positions that consumers save, each by a
+///   [PositionCommand]. A [LogExtension] adds state of its own, on which the broker builds its
+///   partitions.
+/// - **A whole node.** [NodeCommand] starts a [ReplicatedNode], and [NodeWiring] what it has around
+///   its log: [NodeChecks] for its health, and a [LeadershipTransfer] before it stops.
+/// - **Failures.** [ReplicaReads] reads a corrupt record from another node. [Repair] turns a
+///   corrupt disk into an empty one, which then takes the way of the package `rejoin`. [Standstill]
+///   finds out that this node stalls.
+/// - **Observation.** [ConsensusMetrics] measures the engine, and [ReplicationSpans] continues
+///   chapter 6's trace of an append on the leader and in replication.
+///
+/// Many of these classes are public only for the later chapters. A program needs [ReplicatedLog]
+/// and its [ReplicatedLogConfig].
+///
+/// **What it leaves out, and what that costs.**
 ///
 /// - There is one Raft group, and no partitioning. So every node stores every record, and more
 ///   nodes make appends no faster.

@@ -15,6 +15,11 @@
 /// Ongaro's thesis contributes pre-vote, a leader that steps down without a majority, linearizable
 /// reads by a round of heartbeats, leadership transfer, and single-server membership changes.
 ///
+/// The other types are the paper's data ([Message], [LogEntry], [Snapshot], [PersistentState]), and
+/// the parts from the thesis ([PreCandidate], [LinearizableReads], [LeaderHandover],
+/// [ConfigurationChange]). A reader's own Raft is a [RaftServer], which a [RaftDriver] runs in the
+/// place of [Raft].
+///
 /// What it leaves out, and what that costs:
 ///
 /// - A follower gets one batch of entries at a time. So a long round trip limits the throughput.

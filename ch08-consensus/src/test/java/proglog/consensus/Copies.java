@@ -1,7 +1,6 @@
 package proglog.consensus;
 
 import java.nio.file.Path;
-import proglog.consensus.records.CopiedRecords;
 import proglog.storage.SegmentedLogConfig;
 
 /// Copied records that need no other node.

@@ -19,8 +19,6 @@ import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.Producers;
 import proglog.SettableClock;
-import proglog.consensus.records.RaftLogReader;
-import proglog.consensus.routing.Acknowledged;
 
 /// Which batches a leader proposes, and when it answers.
 final class LeaderAppenderTest {

@@ -25,10 +25,6 @@ import proglog.OutcomeUnknownException;
 import proglog.ProducerForgottenException;
 import proglog.ProducerSequence;
 import proglog.Producers;
-import proglog.consensus.positions.PositionCommand;
-import proglog.consensus.records.AppliedRecords;
-import proglog.consensus.records.CopiedRecords;
-import proglog.consensus.records.RaftLogReader;
 
 /// Committed batches get the same offsets on every node.
 final class LogStateMachineTest {

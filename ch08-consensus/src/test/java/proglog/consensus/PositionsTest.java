@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static proglog.consensus.Commands.batch;
 import static proglog.consensus.Commands.command;
-import static proglog.consensus.positions.SavedPositions.LOG_ID;
+import static proglog.consensus.SavedPositions.LOG_ID;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -30,9 +30,6 @@ import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.OutcomeUnknownException;
 import proglog.Producers;
-import proglog.consensus.positions.PositionCommand;
-import proglog.consensus.positions.SavedPositions;
-import proglog.consensus.records.RaftLogReader;
 
 /// Positions are saved in the replicated log.
 final class PositionsTest {

@@ -14,7 +14,6 @@ import proglog.LogCursor;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
-import proglog.consensus.records.RaftLogReader;
 
 /// Records are read from an engine's log, which is truncated at both ends.
 final class RaftLogReaderTest {

@@ -20,7 +20,6 @@ import proglog.OffsetRange;
 import proglog.ProducerForgottenException;
 import proglog.ProducerSequence;
 import proglog.Producers;
-import proglog.consensus.records.RaftLogReader;
 
 /// A replicated log forgets a producer by age, and not because others have appended.
 final class RecentProducersTest {

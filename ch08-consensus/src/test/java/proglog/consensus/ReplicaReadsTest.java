@@ -18,8 +18,6 @@ import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.InMemoryLog;
 import proglog.LogCursor;
-import proglog.consensus.records.RaftLogReader;
-import proglog.consensus.records.ReplicaReads;
 import proglog.observability.LogFailures;
 import proglog.observability.Telemetry;
 

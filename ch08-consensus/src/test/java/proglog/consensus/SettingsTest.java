@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import proglog.Batch;
 import proglog.Bytes;
-import proglog.consensus.routing.AppendLimits;
 
 /// The configuration of a node's consensus and log.
 final class SettingsTest {

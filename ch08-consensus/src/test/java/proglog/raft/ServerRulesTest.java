@@ -6,18 +6,14 @@ import static proglog.raft.ServerStates.LARGE;
 import static proglog.raft.ServerStates.answerTo;
 import static proglog.raft.ServerStates.inTerm;
 
-import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import proglog.Bytes;
-import proglog.raft.sim.Simulations;
 
 /// A server gives up what it was when it learns that others are further.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -274,15 +270,6 @@ final class ServerRulesTest {
         assertThat(calls.hasMajority())
                 .as("may b lead on if a answered %s ms ago? A time needs a long", weeks)
                 .isFalse();
-    }
-
-    @Test
-    @Order(16)
-    @Timeout(120)
-    @Tag("seconds")
-    @Tag("long")
-    void everyPropertyHoldsWhenServersCrash() throws IOException {
-        Simulations.withoutSnapshots();
     }
 
     // Leaves b in term 4 with its vote given, its timeout elapsed, and nothing to send.

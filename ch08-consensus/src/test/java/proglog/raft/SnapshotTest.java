@@ -9,15 +9,11 @@ import static proglog.raft.ServerStates.entries;
 import static proglog.raft.ServerStates.far;
 import static proglog.raft.ServerStates.inTerm;
 
-import java.io.IOException;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import proglog.Bytes;
-import proglog.raft.sim.Simulations;
 
 /// A snapshot replaces entries, and a follower puts its parts together whatever the network does to
 /// them.
@@ -207,14 +203,6 @@ final class SnapshotTest {
         assertThat(old.from(FAR + 300, Integer.MAX_VALUE))
                 .as("what is left after a snapshot of all but the last entry. %s", LARGE)
                 .isEqualTo(entries(FAR + 300, FAR));
-    }
-
-    @Test
-    @Order(13)
-    @Timeout(120)
-    @Tag("seconds")
-    void everyPropertyHoldsWhenServersTakeSnapshots() throws IOException {
-        Simulations.withSnapshots();
     }
 
     private String installed() {

@@ -125,7 +125,7 @@ final class ClusterResolver extends NameResolver implements ServerWatch.Listener
                     case PERMISSION_DENIED, UNAUTHENTICATED -> reason.getCode();
                     default -> Status.Code.UNAVAILABLE;
                 };
-        boolean isFirstRefusal = !isRefused && TlsRefusal.isIn(reason.getCause());
+        boolean isFirstRefusal = !isRefused && TlsRejection.isIn(reason.getCause());
         if (error.equals(Optional.of(code)) && !isFirstRefusal) {
             return;
         }
@@ -139,7 +139,7 @@ final class ClusterResolver extends NameResolver implements ServerWatch.Listener
         tell(
                 ResolutionResult.newBuilder()
                         .setAddressesOrError(
-                                StatusOr.fromStatus(isRefused ? TlsRefusal.mark(why) : why))
+                                StatusOr.fromStatus(isRefused ? TlsRejection.mark(why) : why))
                         .build());
     }
 

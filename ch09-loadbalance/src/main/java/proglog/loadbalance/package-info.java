@@ -16,6 +16,19 @@
 /// [Consumer] counts what it has returned, and its [ResumingCursor] asks another server for the
 /// next offset.
 ///
+/// ## The classes
+///
+/// Read those above first. The others are for:
+///
+/// - **Topics.** A [Topic] has a [TopicProducer] and a [TopicConsumer]. Each of its partitions is a
+///   [NamedLog] of [Message]s, and [Logs] manages them. [PartitionChannel] turns a call for the
+///   default log into one for a partition, and [PartitionPlaces] knows where that is.
+/// - **Sending.** [SendBuffer] bounds what a producer holds, [SenderLogic] decides what it does
+///   next, and [SendResults] tells the caller.
+/// - **Failures.** [RetryingLog] retries single calls, with [Attempts] and a [Backoff].
+///   [StallWatch] and [Silence] notice a server that does not respond, and [Detour] avoids it.
+/// - **The server's side.** [ClusterService] tells clients the servers, and keeps their positions.
+///
 /// ## What it leaves out
 ///
 /// - Partitions. One log has one leader, so more servers raise append throughput only with several

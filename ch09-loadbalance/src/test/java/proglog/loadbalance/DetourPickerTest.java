@@ -102,7 +102,7 @@ final class DetourPickerTest {
 
     @Test
     void aCallForANamedLogGoesToItsConnectedReplicas() {
-        Call named = APPEND.with(LogPlaces.PREFERRED, List.of(C, B));
+        Call named = APPEND.with(PartitionPlaces.PREFERRED, List.of(C, B));
         connect(A);
         assertThat(picked(named)).isEqualTo(A);
         connect(B);
@@ -120,7 +120,7 @@ final class DetourPickerTest {
 
         Status status = helper.pick(APPEND).getStatus();
         assertThat(status.getDescription()).startsWith("no TLS with " + A);
-        assertThat(TlsRefusal.isIn(status.getCause())).isTrue();
+        assertThat(TlsRejection.isIn(status.getCause())).isTrue();
         assertThat(picked(READ)).isEqualTo(B);
 
         fail(A, new ConnectException());

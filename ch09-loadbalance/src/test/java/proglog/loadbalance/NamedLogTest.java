@@ -40,8 +40,9 @@ final class NamedLogTest {
     private final ServedLog served = new ServedLog(stored, () -> false, cluster, catalog);
     private final Proglog client =
             Proglog.connect("proglog:///" + served.address(), InsecureChannelCredentials.create());
-    private final LogPlaces places =
-            new LogPlaces(client.channel(), "orders", 1, GetServersResponse.getDefaultInstance());
+    private final PartitionPlaces places =
+            new PartitionPlaces(
+                    client.channel(), "orders", 1, GetServersResponse.getDefaultInstance());
     private final NamedLog log =
             new NamedLog(
                     places, new LogCalls(new Attempts(HOUR), new SplittableRandom(1)), _ -> client);
@@ -116,7 +117,7 @@ final class NamedLogTest {
 
     @Test
     void aNamedChannelOnlyBorrowsTheConnections() throws InterruptedException {
-        ManagedChannel named = new NamedChannel(places, true, false);
+        ManagedChannel named = new PartitionChannel(places, true, false);
         assertThat(named.authority()).isEqualTo(served.address());
         assertThat(endsOf(named)).containsOnly(false);
 

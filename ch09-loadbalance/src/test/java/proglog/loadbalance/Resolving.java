@@ -83,7 +83,7 @@ final class Resolving extends NameResolver.Listener2 implements AutoCloseable {
     public Status onResult2(ResolutionResult result) {
         var found = result.getAddressesOrError();
         if (!found.hasValue()) {
-            rejections.add(TlsRefusal.isIn(found.getStatus().getCause()));
+            rejections.add(TlsRejection.isIn(found.getStatus().getCause()));
         }
         told.add(found.hasValue() ? text(found.getValue()) : text(found.getStatus()));
         return Status.OK;

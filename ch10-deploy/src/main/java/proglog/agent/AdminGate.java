@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.VisibleText;
 import proglog.http.Filter;
 import proglog.http.Handler;
 import proglog.http.Request;
@@ -14,6 +13,7 @@ import proglog.http.Response;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
+import proglog.text.VisibleText;
 
 /// Authorizes requests on the admin port. Immutable and thread-safe.
 ///

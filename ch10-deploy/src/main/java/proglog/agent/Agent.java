@@ -13,19 +13,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
+import proglog.consensus.NodeWiring;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedNode;
-import proglog.consensus.node.NodeWiring;
 import proglog.console.Console;
 import proglog.console.SettingView;
 import proglog.grpc.LogServer;
 import proglog.grpc.Parts;
-import proglog.named.NamedLogs;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
 import proglog.observability.HealthMetrics;
 import proglog.observability.Telemetry;
 import proglog.security.Security;
+import proglog.topics.TopicServer;
 
 /// A complete node: starts all components in order and closes them in reverse. Thread-safe.
 public final class Agent implements AutoCloseable {
@@ -37,7 +37,7 @@ public final class Agent implements AutoCloseable {
     private final Parts parts;
     private final Health health;
     private final ReplicatedNode node;
-    private final NamedLogs logs;
+    private final TopicServer logs;
     private final LogServer server;
     private final AdminServer admin;
     private final Meter meter;
@@ -48,7 +48,7 @@ public final class Agent implements AutoCloseable {
             Parts parts,
             Health health,
             ReplicatedNode node,
-            NamedLogs logs,
+            TopicServer logs,
             LogServer server,
             AdminServer admin,
             Meter meter) {
@@ -77,7 +77,7 @@ public final class Agent implements AutoCloseable {
     static Agent start(AgentConfig config, List<SettingView> settings, InstantSource clock)
             throws IOException {
         Parts parts = new Parts();
-        NamedLogs logs = new NamedLogs(config.zone(), config.replaceAfter(), clock);
+        TopicServer logs = new TopicServer(config.zone(), config.replaceAfter(), clock);
         Runnable openReplicas = logs.holdReplicas();
         try {
             Agent agent = start(config, settings, logs, parts);
@@ -91,7 +91,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private static Agent start(
-            AgentConfig config, List<SettingView> settings, NamedLogs logs, Parts parts)
+            AgentConfig config, List<SettingView> settings, TopicServer logs, Parts parts)
             throws IOException {
         new DataDirectory(config.data()).prepare();
         Codecs.loadFor(config);
@@ -133,9 +133,10 @@ public final class Agent implements AutoCloseable {
             broker.serveKafka(config.kafka().get(), clients, config.node().clusterId());
         }
         LogServer server =
-                wiring.serve(config.rpcBind(), services, NamedLogs.actions(), NamedLogs::object);
+                wiring.serve(
+                        config.rpcBind(), services, TopicServer.actions(), TopicServer::object);
         logs.watchLimits(() -> Map.of("grpc_connections", server.connectionUsage()));
-        parts.add(logs, NamedLogs::handOver); // the first step of closing
+        parts.add(logs, TopicServer::handOver); // the first step of closing
         return new Agent(config, parts, health, node, logs, server, admin, telemetry.meter());
     }
 

@@ -24,7 +24,7 @@ import proglog.consensus.Consensus;
 import proglog.security.Subject;
 import proglog.storage.DurableFiles;
 
-/// Streams a backup, which is a [proglog.named.Moment] of all logs, while the node keeps serving.
+/// Streams a backup, which is a [proglog.topics.Moment] of all logs, while the node keeps serving.
 /// Thread-safe.
 final class BackupService extends AgentImplBase {
 
@@ -33,16 +33,16 @@ final class BackupService extends AgentImplBase {
     private static final String FOLDER = "backup-";
 
     private final Consensus<?> consensus;
-    private final NamedBackups named;
+    private final PartitionBackups named;
 
-    private BackupService(Consensus<?> consensus, NamedBackups named) {
+    private BackupService(Consensus<?> consensus, PartitionBackups named) {
         this.consensus = consensus;
         this.named = named;
     }
 
     /// Deletes the temporary directories that a backup of an earlier version has left in
     /// `directory`.
-    static BackupService open(Consensus<?> consensus, Path directory, NamedBackups named)
+    static BackupService open(Consensus<?> consensus, Path directory, PartitionBackups named)
             throws IOException {
         try (var left = Files.newDirectoryStream(directory, FOLDER + "*")) {
             for (Path folder : left) {

@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import proglog.Bytes;
 import proglog.consensus.ClusterIdentity;
 import proglog.consensus.EngineKind;
+import proglog.consensus.PositionCommand;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.consensus.jraft.NodeFiles.Held;
-import proglog.consensus.positions.PositionCommand;
-import proglog.named.StoppedClock;
-import proglog.named.StoppedLogs;
+import proglog.topics.StoppedClock;
+import proglog.topics.StoppedTopics;
 
 /// Restores and recovers a node that is not running. Immutable.
 ///
@@ -37,7 +37,7 @@ public record Restore(AgentConfig config) {
 
     private String restore(BackupSource backup, NodeFiles files, Path incoming) throws IOException {
         String contents = BackupCheck.unpack(backup, incoming);
-        List<Bytes> commands = new ArrayList<>(NamedBackups.restore(incoming, namedLogs()));
+        List<Bytes> commands = new ArrayList<>(PartitionBackups.restore(incoming, namedLogs()));
         commands.add(PositionCommand.newLogId());
         commands.add(StoppedClock.command());
         ClusterIdentity.draw("restored").write(config.data());
@@ -124,8 +124,8 @@ public record Restore(AgentConfig config) {
         return new StoppedClock(config.node().consensus());
     }
 
-    private StoppedLogs namedLogs() {
-        return new StoppedLogs(config.node().consensus());
+    private StoppedTopics namedLogs() {
+        return new StoppedTopics(config.node().consensus());
     }
 
     private void requireJRaft() throws IOException {

@@ -15,6 +15,20 @@
 /// checksum ([BackupFile]). The voters are an entry in Raft's log, so [Restore] writes one entry to
 /// make a node the only voter.
 ///
+/// ## The classes
+///
+/// Read those above first. The others are for:
+///
+/// - **Settings.** [YamlFile] reads the file, [SettingType] parses a value, and [CommonSettings]
+///   are those that must be equal on all nodes.
+/// - **The admin port.** [AdminPort] puts it together, [CredentialGate] finds a request's
+///   certificate or token, and [LogGate] decides by the table of permissions. [ProbePort] serves
+///   Kubernetes' probes.
+/// - **Backups.** [BackupSender] sends one, and [PartitionBackups] adds the partitions. [Backup]
+///   receives it, and [BackupCheck] says whether it can be restored.
+/// - **Other ways to run and stop.** [DevNode] is the cluster of one for `proglog dev` and the test
+///   kit. [Departure] decides whether a stopping node gives up its replicas.
+///
 /// ## What it leaves out
 ///
 /// - Changing settings at run time. Only certificates and the ACL are reloaded; any other change

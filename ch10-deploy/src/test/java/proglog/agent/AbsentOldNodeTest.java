@@ -18,16 +18,16 @@ import proglog.loadbalance.Proglog;
 import proglog.logs.v1.ListLogsRequest;
 import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.LogsGrpc;
-import proglog.named.v1.BalancerGrpc;
-import proglog.named.v1.ExpiryGrpc;
-import proglog.named.v1.NodeReport;
-import proglog.named.v1.NodesGrpc;
-import proglog.named.v1.RebalanceRequest;
-import proglog.named.v1.RebalanceRequest.Step;
-import proglog.named.v1.ReportRequest;
-import proglog.named.v1.SetHoldRequest;
 import proglog.observability.Telemetry;
 import proglog.security.MutualTls;
+import proglog.topics.v1.BalancerGrpc;
+import proglog.topics.v1.ExpiryGrpc;
+import proglog.topics.v1.NodeReport;
+import proglog.topics.v1.NodesGrpc;
+import proglog.topics.v1.RebalanceRequest;
+import proglog.topics.v1.RebalanceRequest.Step;
+import proglog.topics.v1.ReportRequest;
+import proglog.topics.v1.SetHoldRequest;
 
 /// A node of a new cluster reads only format 7.
 @Tag("cluster")
@@ -126,7 +126,7 @@ final class AbsentOldNodeTest {
     private static boolean isBornWithALeader(TestAgents agents, Proglog client, String topic)
             throws IOException {
         client.logs().create(topic);
-        LogInfo partition = TestLogs.awaitWhole(client, topic, 3);
-        return !TestLogs.tickets(TestLogs.directory(agents, "a", partition)).isEmpty();
+        LogInfo partition = TestPartitions.awaitWhole(client, topic, 3);
+        return !TestPartitions.tickets(TestPartitions.directory(agents, "a", partition)).isEmpty();
     }
 }

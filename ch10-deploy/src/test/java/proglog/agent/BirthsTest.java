@@ -43,13 +43,13 @@ final class BirthsTest {
                         syncsOfEach(() -> {
                             client.logs()
                                     .create("wide", Retention.getDefaultInstance(), PARTITIONS);
-                            NAMES.forEach(name -> TestLogs.awaitWhole(client, name, 3));
+                            NAMES.forEach(name -> TestPartitions.awaitWhole(client, name, 3));
                         });
                 assertThat(creating).isBetween(4.0, 6.0);
                 int unelected = 0;
                 for (String name : NAMES) {
                     LogInfo born = client.logs().describe(name);
-                    Path vote = TestLogs.directory(agents, "a", born).resolve("vote");
+                    Path vote = TestPartitions.directory(agents, "a", born).resolve("vote");
                     unelected += Files.size(vote) == 0 ? 1 : 0;
                     client.log(name).append(Message.of(name));
                 }
@@ -62,12 +62,12 @@ final class BirthsTest {
                             for (String node : NODES) {
                                 agents.launch(node);
                             }
-                            NAMES.forEach(name -> TestLogs.awaitWhole(client, name, 3));
+                            NAMES.forEach(name -> TestPartitions.awaitWhole(client, name, 3));
                         });
 
                 assertThat(opening).isBetween(3.0, 5.0);
                 NAMES.forEach(name ->
-                        assertThat(TestLogs.values(client.log(name))).containsExactly(name));
+                        assertThat(TestPartitions.values(client.log(name))).containsExactly(name));
             }
         }
     }

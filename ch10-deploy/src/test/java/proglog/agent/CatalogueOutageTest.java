@@ -57,8 +57,8 @@ final class CatalogueOutageTest {
             client.logs().create("orders").append(List.of(Message.of("read"), Message.of("old")));
             var position = Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(1));
             admin.alterConsumerGroupOffsets("billing", position).all().get();
-            withOrders = TestLogs.nodes(TestLogs.awaitWhole(client, "orders", 3));
-            withGroups = TestLogs.nodes(TestLogs.awaitWhole(client, "kafka:groups", 3));
+            withOrders = TestPartitions.nodes(TestPartitions.awaitWhole(client, "orders", 3));
+            withGroups = TestPartitions.nodes(TestPartitions.awaitWhole(client, "kafka:groups", 3));
         }
     }
 
@@ -112,7 +112,8 @@ final class CatalogueOutageTest {
             for (String node : List.of("b", "c")) {
                 agents.stop(node);
                 Files.move(
-                        TestLogs.directory(agents, node, groups), folder.resolve("lost-" + node));
+                        TestPartitions.directory(agents, node, groups),
+                        folder.resolve("lost-" + node));
             }
             agents.launch("b");
             agents.launch("c");

@@ -21,11 +21,11 @@ import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
-import proglog.named.v1.BalancerGrpc;
-import proglog.named.v1.CancelRequest;
-import proglog.named.v1.RebalanceRequest;
-import proglog.named.v1.RebalanceRequest.Step;
-import proglog.named.v1.RebalanceResponse;
+import proglog.topics.v1.BalancerGrpc;
+import proglog.topics.v1.CancelRequest;
+import proglog.topics.v1.RebalanceRequest;
+import proglog.topics.v1.RebalanceRequest.Step;
+import proglog.topics.v1.RebalanceResponse;
 
 /// What a cluster remembers of its nodes, and what it moves when they stop.
 @Tag("cluster")
@@ -106,7 +106,7 @@ final class ClusterShapeTest {
     }
 
     private static List<String> nodes(Proglog client) {
-        return TestLogs.nodes(TestLogs.awaitWhole(client, "orders", 3));
+        return TestPartitions.nodes(TestPartitions.awaitWhole(client, "orders", 3));
     }
 
     private static void restart(TestAgents agents, String... nodes) throws IOException {

@@ -126,7 +126,7 @@ final class CompactedTopicTest {
 
     // Whether any file of the replica has `text`, in its snapshot too.
     private boolean stores(String node, LogInfo log, String text) {
-        try (Stream<Path> files = Files.walk(TestLogs.directory(agents, node, log))) {
+        try (Stream<Path> files = Files.walk(TestPartitions.directory(agents, node, log))) {
             for (Path file :
                     files.filter(path -> path.toString().matches(".*(store|compacted)")).toList()) {
                 if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
@@ -146,7 +146,7 @@ final class CompactedTopicTest {
         NamedLog log = createCompacted("accounts");
         log.append(Message.of("a secret").withKey("closed"));
         log.append(Message.of("kept").withKey("quiet"));
-        LogInfo info = TestLogs.awaitWhole(client, "accounts", 3);
+        LogInfo info = TestPartitions.awaitWhole(client, "accounts", 3);
         Background.until(
                 () -> Files.exists(agents.replicaLog("c", info.getId()).resolve("compacted")));
         agents.stop("c");
@@ -157,7 +157,7 @@ final class CompactedTopicTest {
         assertThat(stores("c", info, "a secret")).isTrue();
 
         agents.start("c");
-        TestLogs.awaitWhole(client, "accounts", 3);
+        TestPartitions.awaitWhole(client, "accounts", 3);
         Background.until(() -> !stores("c", info, "a secret"));
         Background.until(() -> offsetsOn("c", "accounts", 5, true).equals(List.of(1L, 4L)));
 
@@ -263,7 +263,7 @@ final class CompactedTopicTest {
     void deletedRecordsAreHiddenAtOnceAndThenLeaveEveryDisk() throws Exception {
         NamedLog log = client.logs().create("clicks");
         IntStream.range(0, 10).forEach(i -> log.append(Message.of("click " + i)));
-        LogInfo info = TestLogs.awaitWhole(client, "clicks", 3);
+        LogInfo info = TestPartitions.awaitWhole(client, "clicks", 3);
         TopicPartition clicks = new TopicPartition("clicks", 0);
         try (Admin admin = kafka.admin("root");
                 var consumer = kafka.consumer("root");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
-import proglog.kafka.UsersFile;
+import proglog.kafka.network.UsersFile;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.ListLogsRequest;
 import proglog.logs.v1.LogsGrpc;

@@ -55,7 +55,7 @@ import proglog.Background;
 import proglog.Bytes;
 import proglog.Unzipped;
 import proglog.loadbalance.Proglog;
-import proglog.security.CertsCommand;
+import proglog.security.cli.CertsCommand;
 
 /// Opens the directory and restores the backup that commit 58008a36 wrote, with its clock in the
 /// year 2099 so that nothing expires. The node `new-1` had joined `old-1`, which then left.

@@ -18,8 +18,8 @@ import proglog.Unzipped;
 import proglog.consensus.ClusterIdentity;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
-import proglog.named.v1.DescribeHoldRequest;
-import proglog.named.v1.ExpiryGrpc;
+import proglog.topics.v1.DescribeHoldRequest;
+import proglog.topics.v1.ExpiryGrpc;
 
 /// Opens the directory and restores the backup that commit 6d574c47 wrote in format 8. Its clock
 /// was in the year 2089, so that its hold does not end.
@@ -45,7 +45,8 @@ final class EarlierBirthsAndHoldsTest {
             TestKafka kafka = start(agents);
             try (Proglog root = agents.connect("root")) {
                 assertHasTheTopics(agents, kafka, root, "home", "cart");
-                assertThat(TestLogs.values(root.log("later"))).containsExactly("after the backup");
+                assertThat(TestPartitions.values(root.log("later")))
+                        .containsExactly("after the backup");
                 assertThat(identity(agents)).isEqualTo(IDENTITY);
                 assertThat(heldUntilMillis(root)).isEqualTo(HELD_UNTIL_MILLIS);
 
@@ -84,8 +85,8 @@ final class EarlierBirthsAndHoldsTest {
 
     private static void assertHasTheTopics(
             TestAgents agents, TestKafka kafka, Proglog root, String... clicks) throws Exception {
-        assertThat(TestLogs.values(root.log("orders"))).containsExactly("pen", "ink");
-        assertThat(TestLogs.values(root.log("clicks"))).containsExactly(clicks);
+        assertThat(TestPartitions.values(root.log("orders"))).containsExactly("pen", "ink");
+        assertThat(TestPartitions.values(root.log("clicks"))).containsExactly(clicks);
         assertThat(root.log("clicks").append(Message.of("next"))).isEqualTo(clicks.length);
         try (Proglog nobody = agents.connect("nobody");
                 Admin admin = kafka.admin("root")) {

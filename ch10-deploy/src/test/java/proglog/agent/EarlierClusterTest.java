@@ -69,13 +69,13 @@ final class EarlierClusterTest {
     private static void assertHasTheTopics(
             TestAgents agents, List<String> orders, OffsetRange retained) throws IOException {
         try (Proglog client = agents.connect("root")) {
-            assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, "orders", 1)))
+            assertThat(TestPartitions.nodes(TestPartitions.awaitWhole(client, "orders", 1)))
                     .containsExactly("a");
             NamedLog moved = client.log("orders");
             assertThat(moved.append(Message.of("next"))).isEqualTo(orders.size());
-            assertThat(TestLogs.values(moved)).startsWith(orders.toArray(String[]::new));
+            assertThat(TestPartitions.values(moved)).startsWith(orders.toArray(String[]::new));
 
-            assertThat(TestLogs.awaitWhole(client, "clicks", 1).getRetention().getBytes())
+            assertThat(TestPartitions.awaitWhole(client, "clicks", 1).getRetention().getBytes())
                     .isEqualTo(100_000_000);
             NamedLog clicks = client.log("clicks");
             assertThat(clicks.offsets()).isEqualTo(retained);

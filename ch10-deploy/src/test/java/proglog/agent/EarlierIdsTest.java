@@ -34,7 +34,7 @@ final class EarlierIdsTest {
         Unzipped.into(directory, getClass(), "node-49fcd708.zip");
         Path logs = directory.resolve("node-node-0/logs");
 
-        try (LoggedLines logged = LoggedLines.of("proglog.named");
+        try (LoggedLines logged = LoggedLines.of("proglog.topics");
                 TestAgents agents = TestAgents.in(directory);
                 Proglog root = start(agents)) {
             assertHasTheOrders(agents, root, "pen", "ink", "tea");
@@ -52,8 +52,8 @@ final class EarlierIdsTest {
 
             root.logs().delete("clicks");
 
-            TestLogs.awaitWhole(root, "salaries", 1);
-            assertThat(TestLogs.values(root.log("salaries"))).containsExactly("alice 90000");
+            TestPartitions.awaitWhole(root, "salaries", 1);
+            assertThat(TestPartitions.values(root.log("salaries"))).containsExactly("alice 90000");
             assertThat(logs.resolve(SHARED + ".conflict-1/log/00000000000000000001.store"))
                     .content(ISO_8859_1)
                     .contains("click");
@@ -79,8 +79,9 @@ final class EarlierIdsTest {
             try (Proglog root = start(agents)) {
                 root.logs().delete("clicks");
 
-                TestLogs.awaitWhole(root, "salaries", 1);
-                assertThat(TestLogs.values(root.log("salaries"))).containsExactly("alice 90000");
+                TestPartitions.awaitWhole(root, "salaries", 1);
+                assertThat(TestPartitions.values(root.log("salaries")))
+                        .containsExactly("alice 90000");
             }
             agents.stop(NODE);
 
@@ -115,7 +116,7 @@ final class EarlierIdsTest {
 
     private static void assertHasTheOrders(TestAgents agents, Proglog root, String... values)
             throws IOException {
-        assertThat(TestLogs.values(root.log("orders"))).containsExactly(values);
+        assertThat(TestPartitions.values(root.log("orders"))).containsExactly(values);
         try (Proglog nobody = agents.connect("nobody")) {
             assertThatThrownBy(() -> nobody.log("orders").read(0))
                     .hasStackTraceContaining("PERMISSION_DENIED");

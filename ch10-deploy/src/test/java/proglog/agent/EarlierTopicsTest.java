@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Unzipped;
 import proglog.loadbalance.Proglog;
-import proglog.named.v1.DescribeHoldRequest;
-import proglog.named.v1.ExpiryGrpc;
-import proglog.named.v1.Hold;
+import proglog.topics.v1.DescribeHoldRequest;
+import proglog.topics.v1.ExpiryGrpc;
+import proglog.topics.v1.Hold;
 
 /// Opens the directory and restores the backup that commit 909aef46 wrote: batches as Kafka's
 /// client sent them, a compacted and a trimmed log, topic settings and a static member.
@@ -134,7 +134,7 @@ final class EarlierTopicsTest {
             assertThat(raw.fetch("codecs", 0, 1 << 20, 12))
                     .map(batch -> batch.compressionType().name)
                     .startsWith(CODECS.toArray(String[]::new));
-            assertThat(TestLogs.values(client.log("codecs"))).isEqualTo(values);
+            assertThat(TestPartitions.values(client.log("codecs"))).isEqualTo(values);
         }
     }
 

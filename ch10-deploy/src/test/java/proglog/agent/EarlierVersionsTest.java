@@ -47,7 +47,7 @@ final class EarlierVersionsTest {
             assertHasWhatTheSnapshotsHave(agents, kafka, 8);
             try (Proglog client = agents.connect("root");
                     RawKafka raw = kafka.raw("a", Optional.of("root"))) {
-                assertThat(TestLogs.values(client.log("later")))
+                assertThat(TestPartitions.values(client.log("later")))
                         .containsExactly("after the snapshots");
                 raw.produce("clicks", RawKafka.batch(PRODUCER_AFTER_SNAPSHOT, 0, 2));
                 assertThat(raw.produced()).as("the offset of a retry").isEqualTo("6");
@@ -75,8 +75,8 @@ final class EarlierVersionsTest {
         try (Proglog client = agents.connect("root")) {
             assertThat(client.log().read(0).value().toUtf8()).isEqualTo("in the default log");
             assertHasOrders(client.log("orders"));
-            TestLogs.awaitWhole(client, "clicks", 1);
-            assertThat(TestLogs.values(client.log("clicks")))
+            TestPartitions.awaitWhole(client, "clicks", 1);
+            assertThat(TestPartitions.values(client.log("clicks")))
                     .startsWith("0", "1", "2", "3", "4", "5");
         }
         try (RawKafka raw = kafka.raw("a", Optional.of("root"))) {

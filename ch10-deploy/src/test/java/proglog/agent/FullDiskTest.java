@@ -33,13 +33,13 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
-import proglog.BackgroundThread;
 import proglog.Batch;
 import proglog.Bytes;
 import proglog.CommitLog;
 import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.OffsetRange;
+import proglog.background.BackgroundThread;
 import proglog.cluster.v1.ClusterGrpc;
 import proglog.cluster.v1.SavePositionRequest;
 import proglog.loadbalance.Message;
@@ -263,7 +263,7 @@ final class FullDiskTest {
         for (int i = 0; i < mebibytes; i++) {
             log.append(Bytes.wrap(new byte[(int) MIB]));
         }
-        TestLogs.awaitWhole(client, name, 3);
+        TestPartitions.awaitWhole(client, name, 3);
     }
 
     private void keepTrying(Proglog client) {

@@ -51,12 +51,12 @@ final class IdlePartitionsTest {
                 PARTITIONS.forEach(name -> client.log(name).append(Message.of("first")));
                 awaitRest(agents, NODES);
                 LogInfo led = client.logs().describe("orders:1");
-                assertThat(bytes(TestLogs.directory(agents, "a", led))).isLessThan(100 << 10);
+                assertThat(bytes(TestPartitions.directory(agents, "a", led))).isLessThan(100 << 10);
 
                 String lost = led.getLeader();
                 List<String> others = NODES.stream().filter(node -> !node.equals(lost)).toList();
                 agents.stop(lost);
-                TestLogs.await(client, "orders:1", now -> others.contains(now.getLeader()));
+                TestPartitions.await(client, "orders:1", now -> others.contains(now.getLeader()));
                 awaitRest(agents, others);
                 client.log("orders:1").append(Message.of("while it is down"));
                 awaitRest(agents, others);
@@ -70,11 +70,11 @@ final class IdlePartitionsTest {
                                                 .get(Setting.GOSSIP_PORT));
                 agents.settings(lost).put(Setting.DATA_DIR, folder.resolve("new-disk").toString());
                 agents.launch(lost);
-                PARTITIONS.forEach(name -> TestLogs.awaitWhole(client, name, 3));
-                TestLogs.awaitLedBy(client, "orders:1", lost);
+                PARTITIONS.forEach(name -> TestPartitions.awaitWhole(client, name, 3));
+                TestPartitions.awaitLedBy(client, "orders:1", lost);
                 awaitRest(agents, NODES);
                 assertThat(NODES).allMatch(agents::isReady);
-                assertThat(TestLogs.values(client.log("orders:1")))
+                assertThat(TestPartitions.values(client.log("orders:1")))
                         .containsExactly("first", "while it is down");
             }
         }
@@ -141,7 +141,7 @@ final class IdlePartitionsTest {
                 awaitRest(agents, NODES);
 
                 // A description wakes no partition.
-                TestLogs.await(client, "expiring", now -> now.getFirst() == 1);
+                TestPartitions.await(client, "expiring", now -> now.getFirst() == 1);
                 LogInfo info = client.logs().describe("compacted");
                 for (String node : NODES) {
                     Path part = agents.replicaLog(node, info.getId()).resolve("compacted");

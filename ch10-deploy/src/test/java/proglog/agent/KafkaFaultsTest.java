@@ -73,7 +73,7 @@ final class KafkaFaultsTest {
                 assertThat(TestKafka.take(newer, 1)).hasSize(1);
                 ConsumerGroupMetadata newerBefore = newer.groupMetadata();
 
-                String coordinator = TestLogs.awaitWhole(root, "kafka:groups", 3).getLeader();
+                String coordinator = TestPartitions.awaitWhole(root, "kafka:groups", 3).getLeader();
                 List<String> sent = send(producer, 1, 500);
                 agents.stop(coordinator);
                 assertReadsAndCommits(consumer, sent);
@@ -89,8 +89,8 @@ final class KafkaFaultsTest {
                         .isInstanceOf(FencedInstanceIdException.class);
                 agents.start(coordinator);
 
-                TestLogs.awaitWhole(root, "kafka:groups", 3);
-                String leader = TestLogs.awaitWhole(root, "orders", 3).getLeader();
+                TestPartitions.awaitWhole(root, "kafka:groups", 3);
+                String leader = TestPartitions.awaitWhole(root, "orders", 3).getLeader();
                 sent = send(producer, 502, 1000);
                 agents.stop(leader);
                 assertReadsAndCommits(restarted, sent);
@@ -119,7 +119,7 @@ final class KafkaFaultsTest {
                 var settings = Map.of("min.insync.replicas", "3", "max.message.bytes", "16777216");
                 root.logs().create("orders", Retention.getDefaultInstance(), 1, settings);
                 // Another leader would hand the partition over to the preferred one.
-                TestLogs.awaitLedBy(root, "orders", "a");
+                TestPartitions.awaitLedBy(root, "orders", "a");
                 byte[] value = new byte[(16 << 20) - 74];
                 MemoryRecords largest =
                         MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(value));
@@ -199,8 +199,8 @@ final class KafkaFaultsTest {
                 producer.initTransactions();
                 producer.beginTransaction();
                 producer.send(new ProducerRecord<>("orders", "undecided")).get();
-                var groups = TestLogs.awaitWhole(root, "kafka:groups", 3);
-                TestLogs.loseReplicas(agents, root, groups, List.of("a", "b"));
+                var groups = TestPartitions.awaitWhole(root, "kafka:groups", 3);
+                TestPartitions.loseReplicas(agents, root, groups, List.of("a", "b"));
 
                 root.logs().recover("kafka:groups");
 

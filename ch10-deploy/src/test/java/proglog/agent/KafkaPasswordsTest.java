@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.LoggedLines;
 import proglog.consensus.TestCertificates;
-import proglog.kafka.UsersFile;
+import proglog.kafka.network.UsersFile;
 import proglog.storage.DurableFiles;
 
 /// Passwords beside certificates, on a node that gets its users file while it runs. The ACL knows
@@ -238,7 +238,7 @@ final class KafkaPasswordsTest {
     @Test
     void reportsAnInvalidFile() throws Exception {
         String isNewest = "proglog_files_newest.*users file";
-        try (LoggedLines log = LoggedLines.of("proglog.kafka.Users")) {
+        try (LoggedLines log = LoggedLines.of("proglog.kafka.network.Users")) {
             DurableFiles.replace(file, "ann " + PASSWORD);
             Background.until(() -> metric(isNewest) == 0);
 

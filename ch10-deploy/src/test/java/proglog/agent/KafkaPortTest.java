@@ -97,7 +97,7 @@ import proglog.loadbalance.Topic;
 import proglog.loadbalance.TopicProducer;
 import proglog.logs.v1.GroupInfo;
 import proglog.logs.v1.LogInfo;
-import proglog.security.CertsCommand;
+import proglog.security.cli.CertsCommand;
 
 /// Kafka's port in one cluster of three nodes, without faults.
 @Tag("cluster")

@@ -51,9 +51,10 @@ final class KafkaReassignmentTest {
 
                 Background.until(() -> client.logs().describe("t").getCopiesCount() == 3);
                 Background.until(() -> client.logs().describe("t").getLeader().equals("e"));
-                assertThat(TestLogs.nodes(client.logs().describe("t")))
+                assertThat(TestPartitions.nodes(client.logs().describe("t")))
                         .containsExactlyInAnyOrder("e", "d", "b");
-                assertThat(TestLogs.values(client.log("t"))).containsExactly("before", "meanwhile");
+                assertThat(TestPartitions.values(client.log("t")))
+                        .containsExactly("before", "meanwhile");
                 assertThat(admin.listPartitionReassignments().reassignments().get()).isEmpty();
             }
         }

@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
-import proglog.named.StoppedLogs;
-import proglog.storage.LogCommand;
+import proglog.storage.cli.LogCommand;
+import proglog.topics.StoppedTopics;
 
 /// Single requests to Kafka's port. They follow no change of leader, so the cluster has one node.
 @Tag("seconds")
@@ -87,7 +87,7 @@ final class KafkaRequestsTest {
                                     raw.produced()))
                     .containsExactly("0", "OUT_OF_ORDER_SEQUENCE_NUMBER", "10", "0", "20");
         }
-        assertThat(TestLogs.values(root.log("orders")))
+        assertThat(TestPartitions.values(root.log("orders")))
                 .isEqualTo(IntStream.range(0, 30).mapToObj(String::valueOf).toList());
     }
 
@@ -128,7 +128,8 @@ final class KafkaRequestsTest {
                     .map(RecordBatch::compressionType)
                     .containsExactly(type == CompressionType.ZSTD ? CompressionType.NONE : type);
         }
-        assertThat(TestLogs.values(log)).containsExactly("a", "b", "c", "x", "y", "a", "b", "c");
+        assertThat(TestPartitions.values(log))
+                .containsExactly("a", "b", "c", "x", "y", "a", "b", "c");
         assertThat(log.read(6).message()).isEqualTo(Message.of("b"));
         assertThat(dump(topic, "text")).contains("message 6  key null  value \"b\"");
         assertThat(dump(topic, "json")).contains("\"offset\":6,\"key\":null,\"value\":\"Yg==\"");
@@ -137,7 +138,7 @@ final class KafkaRequestsTest {
     private String dump(String topic, String format) {
         Path files = agents.replicaLog("a", root.logs().describe(topic).getId());
         StringWriter out = new StringWriter();
-        LogCommand.commandLine(StoppedLogs::unpack)
+        LogCommand.commandLine(StoppedTopics::unpack)
                 .setOut(new PrintWriter(out))
                 .execute("dump", "--records", "--output", format, files.toString());
         return out.toString();
@@ -159,7 +160,7 @@ final class KafkaRequestsTest {
                     .map(RecordBatch::countOrNull)
                     .containsExactly(30);
         }
-        assertThat(TestLogs.values(log)).map(String::strip).isEqualTo(values);
+        assertThat(TestPartitions.values(log)).map(String::strip).isEqualTo(values);
     }
 
     // The consumer's next fetch may wait for longer than a test, and so may its close.

@@ -271,12 +271,12 @@ final class KafkaTransactionsTest {
                     .containsExactly(7L);
             assertThat(committed(0)).containsExactly("committed").isEqualTo(committed(1));
             agents.start(first);
-            TestLogs.awaitLedBy(root, "kafka:groups", first);
+            TestPartitions.awaitLedBy(root, "kafka:groups", first);
         }
     }
 
     private String coordinator() {
-        return TestLogs.awaitWhole(root, "kafka:groups", 3).getLeader();
+        return TestPartitions.awaitWhole(root, "kafka:groups", 3).getLeader();
     }
 
     @Test
@@ -350,7 +350,7 @@ final class KafkaTransactionsTest {
     void aDelayedEndOfAnOldClientDoesNotEndItsNextTransaction() throws Exception {
         producer(60_000).close(); // creates the coordinator
         String leader = root.logs().describe(name).getCopies(0).getNode();
-        TestLogs.awaitLedBy(root, name, leader);
+        TestPartitions.awaitLedBy(root, name, leader);
         try (RawKafka abandoned = kafka.raw(coordinator(), Optional.of("root"));
                 RawKafka data = kafka.raw(leader, Optional.of("root"))) {
             var init =

@@ -90,8 +90,8 @@ final class KilledNodeTest {
             assertThat(TestKafka.take(consumer, 1)).hasSize(1);
             ConsumerGroupMetadata member = consumer.groupMetadata();
             try (Proglog client = join("b", "c")) {
-                TestLogs.awaitLedBy(client, "orders", "a");
-                TestLogs.awaitLedBy(client, "kafka:groups", "a");
+                TestPartitions.awaitLedBy(client, "orders", "a");
+                TestPartitions.awaitLedBy(client, "kafka:groups", "a");
                 consumer.commitSync();
                 // A consumer that knows no other broker bootstraps again, and may then rejoin.
                 Background.until(() -> {
@@ -141,7 +141,7 @@ final class KilledNodeTest {
         List<RawKafka> callers =
                 List.of(kafka.raw("a", ROOT), kafka.raw("a", ROOT), kafka.raw("a", ROOT));
         try (Proglog client = join("b", "c")) {
-            TestLogs.awaitLedBy(client, "orders", "a");
+            TestPartitions.awaitLedBy(client, "orders", "a");
             for (RawKafka caller : callers) {
                 Background.until(() -> endOffset(ask(caller)).equals("1"));
             }
@@ -189,7 +189,7 @@ final class KilledNodeTest {
     void theReplicaOfAKilledNodeIsReplacedByTheTimer() throws Exception {
         append("kept");
         try (Proglog client = join("b", "c")) {
-            TestLogs.awaitLedBy(client, "orders", "a");
+            TestPartitions.awaitLedBy(client, "orders", "a");
             agents.start("d");
             Background.until(() -> agents.isReady("d"));
 
@@ -200,12 +200,12 @@ final class KilledNodeTest {
                             .poll(
                                     Duration.ofSeconds(1),
                                     () ->
-                                            !TestLogs.nodes(client.logs().describe("orders"))
+                                            !TestPartitions.nodes(client.logs().describe("orders"))
                                                     .contains("a"));
             assertThat(hasMoved).isTrue();
-            assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, "orders", 3)))
+            assertThat(TestPartitions.nodes(TestPartitions.awaitWhole(client, "orders", 3)))
                     .containsExactlyInAnyOrder("b", "c", "d");
-            assertThat(TestLogs.values(client.log("orders"))).containsExactly("kept");
+            assertThat(TestPartitions.values(client.log("orders"))).containsExactly("kept");
         }
     }
 

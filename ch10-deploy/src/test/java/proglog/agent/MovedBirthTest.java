@@ -23,7 +23,7 @@ import proglog.consensus.TestCluster;
 import proglog.consensus.jraft.BlankFiles;
 import proglog.consensus.jraft.JRaftGroups;
 import proglog.consensus.jraft.NodeFiles;
-import proglog.named.StoppedLogs;
+import proglog.topics.StoppedTopics;
 
 /// A local cluster gets new addresses after it has stopped during the birth of a partition. Only
 /// the first leader has an entry.
@@ -73,7 +73,7 @@ final class MovedBirthTest {
 
     @Test
     void aMoveCountsBlankFoundersTowardsTheMajority() throws IOException {
-        StoppedLogs.move(nodes);
+        StoppedTopics.move(nodes);
 
         assertThat(lastTerm(nodes.getFirst())).as("of the only voter").isGreaterThan(1);
         assertThat(lastTerm(nodes.getLast())).isZero();
@@ -86,12 +86,12 @@ final class MovedBirthTest {
         }
 
         assertThatIOException()
-                .isThrownBy(() -> StoppedLogs.move(nodes))
+                .isThrownBy(() -> StoppedTopics.move(nodes))
                 .withMessageContaining("only 1 of 3 nodes have their data");
     }
 
     private static ConsensusConfig replica(ConsensusConfig node) {
-        return new StoppedLogs(node).copy(1);
+        return new StoppedTopics(node).copy(1);
     }
 
     private static long lastTerm(ConsensusConfig node) throws IOException {

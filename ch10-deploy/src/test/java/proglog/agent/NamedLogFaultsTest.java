@@ -61,32 +61,34 @@ final class NamedLogFaultsTest {
         agents.startThree();
         try (Proglog client = agents.connect("root")) {
             NamedLog log = client.logs().create("orders");
-            LogInfo info = TestLogs.awaitWhole(client, "orders", 3);
+            LogInfo info = TestPartitions.awaitWhole(client, "orders", 3);
             agents.stop("c");
             log.append(Message.of("acknowledged"));
             agents.stop("a");
             agents.stop("b");
-            Files.move(TestLogs.directory(agents, "b", info), folder.resolve("lost"));
+            Files.move(TestPartitions.directory(agents, "b", info), folder.resolve("lost"));
 
             agents.launch("b");
             agents.launch("c");
             LogInfo fenced =
-                    TestLogs.await(
+                    TestPartitions.await(
                             client,
                             "orders",
                             now ->
-                                    TestLogs.copy(now, "b")
+                                    TestPartitions.copy(now, "b")
                                                     .getProblem()
                                                     .contains("waits for the partition's leader")
-                                            && TestLogs.copy(now, "c").getProblem().isEmpty());
+                                            && TestPartitions.copy(now, "c")
+                                                    .getProblem()
+                                                    .isEmpty());
             assertThat(fenced.getLeader()).isEmpty();
-            assertThat(TestLogs.directory(agents, "b", info).resolve("vote")).isEmptyFile();
-            assertThat(TestLogs.copy(fenced, "b").getNext()).isZero();
+            assertThat(TestPartitions.directory(agents, "b", info).resolve("vote")).isEmptyFile();
+            assertThat(TestPartitions.copy(fenced, "b").getNext()).isZero();
             Background.until(() -> agents.isReady("c"));
 
             agents.launch("a");
-            TestLogs.awaitWhole(client, "orders", 3);
-            assertThat(TestLogs.values(log)).containsExactly("acknowledged");
+            TestPartitions.awaitWhole(client, "orders", 3);
+            assertThat(TestPartitions.values(log)).containsExactly("acknowledged");
         }
     }
 
@@ -105,18 +107,18 @@ final class NamedLogFaultsTest {
             agents.settings("b").put(Setting.DATA_DIR, folder.resolve("new-disk").toString());
             agents.launch("b");
             names.forEach(name -> client.log(name).append(Message.of("later")));
-            names.forEach(name -> TestLogs.awaitWhole(client, name, 3));
+            names.forEach(name -> TestPartitions.awaitWhole(client, name, 3));
 
-            Path copy = TestLogs.directory(agents, "c", client.logs().describe("orders"));
+            Path copy = TestPartitions.directory(agents, "c", client.logs().describe("orders"));
             agents.stop("c");
             damage(copy.resolve("log/00000000000000000001.store"), "first");
             agents.launch("c");
             Background.until(() -> Files.exists(Path.of(copy + ".damaged")));
-            names.forEach(name -> TestLogs.awaitWhole(client, name, 3));
+            names.forEach(name -> TestPartitions.awaitWhole(client, name, 3));
 
             agents.stop("a");
             for (String name : names) {
-                assertThat(TestLogs.values(client.log(name)))
+                assertThat(TestPartitions.values(client.log(name)))
                         .containsExactly("first", name, "later");
             }
         }
@@ -189,7 +191,7 @@ final class NamedLogFaultsTest {
             List<String> names = List.of("l0", "l1", "l2");
             names.forEach(name -> client.logs().create(name).append(Message.of(name)));
             List<LogInfo> before = client.logs().list().getLogsList();
-            assertThat(before.stream().flatMap(log -> TestLogs.nodes(log).stream()))
+            assertThat(before.stream().flatMap(log -> TestPartitions.nodes(log).stream()))
                     .hasSize(9)
                     .contains("a", "b", "c", "d", "e");
             showsZonesAsRacks(kafka);
@@ -198,15 +200,16 @@ final class NamedLogFaultsTest {
                         () -> agents.admin(node, "/logs/l0/records/0").statusCode() == 200);
             }
 
-            String lost = TestLogs.nodes(before.getFirst()).getFirst();
+            String lost = TestPartitions.nodes(before.getFirst()).getFirst();
             agents.stop(lost);
             names.forEach(name -> client.logs().move(name, lost, Optional.empty()));
             names.forEach(name -> client.log(name).append(Message.of("meanwhile")));
 
             for (String name : names) {
-                assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, name, 3)))
+                assertThat(TestPartitions.nodes(TestPartitions.awaitWhole(client, name, 3)))
                         .doesNotContain(lost);
-                assertThat(TestLogs.values(client.log(name))).containsExactly(name, "meanwhile");
+                assertThat(TestPartitions.values(client.log(name)))
+                        .containsExactly(name, "meanwhile");
             }
             movesTheLeadingCopy(client, "l0");
             // Any node may serve the rebalance, and rejects it while the lost node is a member.
@@ -235,7 +238,7 @@ final class NamedLogFaultsTest {
     }
 
     private void emptiesANode(Proglog client, List<String> names) {
-        String node = TestLogs.awaitWhole(client, "l1", 3).getLeader();
+        String node = TestPartitions.awaitWhole(client, "l1", 3).getLeader();
 
         assertThat(
                         TestCommands.run(
@@ -252,20 +255,22 @@ final class NamedLogFaultsTest {
                 .doesNotHaveDuplicates();
         client.logs().create("later");
         assertThat(client.logs().list().getLogsList())
-                .allSatisfy(log -> assertThat(TestLogs.nodes(log)).hasSize(3).doesNotContain(node));
+                .allSatisfy(log ->
+                        assertThat(TestPartitions.nodes(log)).hasSize(3).doesNotContain(node));
         names.forEach(name ->
-                assertThat(TestLogs.values(client.log(name))).startsWith(name, "meanwhile"));
+                assertThat(TestPartitions.values(client.log(name))).startsWith(name, "meanwhile"));
     }
 
     private void movesTheLeadingCopy(Proglog client, String name) throws IOException {
-        LogInfo log = TestLogs.awaitWhole(client, name, 3);
+        LogInfo log = TestPartitions.awaitWhole(client, name, 3);
         String from = log.getLeader();
 
         client.logs().move(name, from, Optional.empty());
 
-        assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, name, 3))).doesNotContain(from);
+        assertThat(TestPartitions.nodes(TestPartitions.awaitWhole(client, name, 3)))
+                .doesNotContain(from);
         assertThat(client.log(name).append(Message.of("moved"))).isEqualTo(2);
-        Path files = TestLogs.directory(agents, from, log);
+        Path files = TestPartitions.directory(agents, from, log);
         Background.until(() -> Files.notExists(files));
     }
 
@@ -282,10 +287,10 @@ final class NamedLogFaultsTest {
 
             Background.until(() -> beginsMove(client, "orders", "c"));
 
-            assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, "orders", 3)))
+            assertThat(TestPartitions.nodes(TestPartitions.awaitWhole(client, "orders", 3)))
                     .containsExactly("a", "b", "d");
             agents.stop("a");
-            assertThat(TestLogs.values(client.log("orders"))).containsExactly("kept");
+            assertThat(TestPartitions.values(client.log("orders"))).containsExactly("kept");
         }
     }
 
@@ -323,7 +328,7 @@ final class NamedLogFaultsTest {
             assertThat(new Restore(others.config("a")).from(file)).contains("2 partitions");
             others.startThree();
             try (Proglog client = others.connect("root")) {
-                TestLogs.awaitWhole(client, "orders", 3);
+                TestPartitions.awaitWhole(client, "orders", 3);
                 assertThat(client.log("orders").read(0).message()).isEqualTo(order);
                 assertThat(client.log("empty").append(order)).isZero();
                 try (MessageConsumer billing = client.log("orders").consumer("billing")) {
@@ -339,14 +344,14 @@ final class NamedLogFaultsTest {
         agents.startThree();
         try (Proglog client = agents.connect("root")) {
             client.logs().create("orders").append(Message.of("kept"));
-            LogInfo log = TestLogs.awaitWhole(client, "orders", 3);
+            LogInfo log = TestPartitions.awaitWhole(client, "orders", 3);
             assertThatIllegalStateException().isThrownBy(() -> client.logs().recover("orders"));
-            TestLogs.loseReplicas(agents, client, log, List.of("a", "b"));
+            TestPartitions.loseReplicas(agents, client, log, List.of("a", "b"));
 
             client.logs().recover("orders");
 
             assertThat(client.log("orders").append(Message.of("more"))).isEqualTo(1);
-            TestLogs.awaitWhole(client, "orders", 3);
+            TestPartitions.awaitWhole(client, "orders", 3);
         }
         List.of("a", "b", "c").forEach(agents::stop);
 
@@ -358,7 +363,7 @@ final class NamedLogFaultsTest {
         agents.start("b");
         try (Proglog client = agents.connect("root")) {
             client.log("orders").append(Message.of("alone"));
-            assertThat(TestLogs.values(client.log("orders")))
+            assertThat(TestPartitions.values(client.log("orders")))
                     .containsExactly("kept", "more", "alone");
         }
     }
@@ -369,14 +374,14 @@ final class NamedLogFaultsTest {
         agents.startThree();
         try (Proglog client = agents.connect("root")) {
             client.logs().create("orders").append(Message.of("lost"));
-            LogInfo log = TestLogs.awaitWhole(client, "orders", 3);
-            TestLogs.loseReplicas(agents, client, log, List.of("a", "b", "c"));
+            LogInfo log = TestPartitions.awaitWhole(client, "orders", 3);
+            TestPartitions.loseReplicas(agents, client, log, List.of("a", "b", "c"));
             assertThat(client.logs().describe("orders").getRisks(0)).contains("log recover");
 
             client.logs().recover("orders");
 
             assertThat(client.log("orders").append(Message.of("new"))).isZero();
-            TestLogs.awaitWhole(client, "orders", 3);
+            TestPartitions.awaitWhole(client, "orders", 3);
         }
     }
 

@@ -52,7 +52,7 @@ import proglog.logs.v1.AppendIfResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.LogsGrpc;
 import proglog.logs.v1.Retention;
-import proglog.security.CertsCommand;
+import proglog.security.cli.CertsCommand;
 
 /// Named logs in one cluster of three nodes.
 @Tag("cluster")
@@ -137,7 +137,7 @@ final class NamedLogsTest {
             billing.next();
             billing.save();
         }
-        Path files = TestLogs.directory(agents, "a", root.logs().describe("again"));
+        Path files = TestPartitions.directory(agents, "a", root.logs().describe("again"));
 
         try (Proglog other = agents.connect("root")) {
             other.logs().delete("again");

@@ -33,7 +33,7 @@ final class OldDiskTest {
             LogInfo forgotten;
             try (Proglog client = agents.connect("root")) {
                 client.logs().create("orders").append(Message.of("old"));
-                orders = TestLogs.awaitWhole(client, "orders", 3);
+                orders = TestPartitions.awaitWhole(client, "orders", 3);
                 agents.stop("c");
                 agents.stop("b");
                 copy(folder.resolve("node-b"), folder.resolve("old-b"));
@@ -45,8 +45,8 @@ final class OldDiskTest {
                 Background.until(
                         () -> agents.admin("a", "/logs/orders/records/1").statusCode() == 200);
             }
-            Path ordersOnA = TestLogs.directory(agents, "a", orders);
-            Path forgottenOnA = TestLogs.directory(agents, "a", forgotten);
+            Path ordersOnA = TestPartitions.directory(agents, "a", orders);
+            Path forgottenOnA = TestPartitions.directory(agents, "a", forgotten);
             agents.stop("b");
             agents.stop("a");
 
@@ -65,8 +65,8 @@ final class OldDiskTest {
 
                 Background.until(() -> Files.exists(Path.of(ordersOnA + ".conflict-1")));
                 Background.until(() -> Files.exists(Path.of(forgottenOnA + ".conflict-1")));
-                TestLogs.awaitWhole(client, "orders", 3);
-                assertThat(TestLogs.values(client.log("orders")))
+                TestPartitions.awaitWhole(client, "orders", 3);
+                assertThat(TestPartitions.values(client.log("orders")))
                         .startsWith("old", "new")
                         .hasSize(31);
             }

@@ -39,15 +39,15 @@ import proglog.grpc.NotPermittedException;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.Retention;
-import proglog.named.Need;
-import proglog.named.v1.AccessGrpc;
-import proglog.named.v1.BalancerGrpc;
-import proglog.named.v1.CancelRequest;
-import proglog.named.v1.ChangeRulesRequest;
-import proglog.named.v1.ListAccessRequest;
-import proglog.named.v1.RebalanceRequest;
-import proglog.named.v1.RuleLine;
-import proglog.security.CertsCommand;
+import proglog.security.cli.CertsCommand;
+import proglog.topics.access.Need;
+import proglog.topics.v1.AccessGrpc;
+import proglog.topics.v1.BalancerGrpc;
+import proglog.topics.v1.CancelRequest;
+import proglog.topics.v1.ChangeRulesRequest;
+import proglog.topics.v1.ListAccessRequest;
+import proglog.topics.v1.RebalanceRequest;
+import proglog.topics.v1.RuleLine;
 
 /// The table of permissions has every request of a node, and all ports decide by it.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -35,11 +35,11 @@ import proglog.loadbalance.ConsumerOffsets;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.DeletePositionRequest;
 import proglog.logs.v1.LogsGrpc;
-import proglog.named.v1.NodeReport;
-import proglog.named.v1.NodesGrpc;
-import proglog.named.v1.ReportRequest;
 import proglog.observability.Telemetry;
 import proglog.security.MutualTls;
+import proglog.topics.v1.NodeReport;
+import proglog.topics.v1.NodesGrpc;
+import proglog.topics.v1.ReportRequest;
 import proglog.v1.GetServersRequest;
 import proglog.v1.Server;
 
@@ -151,7 +151,7 @@ final class PositionOwnersTest {
         agents.startThree();
         try (Proglog root = agents.connect("root")) {
             root.logs().create("orders");
-            TestLogs.awaitWhole(root, "orders", 3);
+            TestPartitions.awaitWhole(root, "orders", 3);
         }
         for (String log : LOGS) {
             for (String node : List.of("a", "b", "c")) {

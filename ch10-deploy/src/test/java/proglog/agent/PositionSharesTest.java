@@ -26,17 +26,17 @@ import proglog.Background;
 import proglog.Deadline;
 import proglog.cluster.v1.ClusterGrpc;
 import proglog.cluster.v1.SavePositionRequest;
+import proglog.consensus.PositionCommand;
 import proglog.consensus.PositionKey;
 import proglog.consensus.Positions;
 import proglog.consensus.ReplicatedLog;
-import proglog.consensus.positions.PositionCommand;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogsGrpc;
 import proglog.logs.v1.Retention;
-import proglog.named.Holder;
-import proglog.named.NamedLogs;
-import proglog.named.Partition;
-import proglog.named.Topics;
+import proglog.topics.TopicServer;
+import proglog.topics.Topics;
+import proglog.topics.catalogue.Holder;
+import proglog.topics.partition.Partition;
 import proglog.v1.GetServersRequest;
 import proglog.v1.Server;
 
@@ -98,7 +98,7 @@ final class PositionSharesTest {
         Field logs = Agent.class.getDeclaredField("logs");
         logs.setAccessible(true);
         for (String node : NODES) {
-            Topics topics = ((NamedLogs) logs.get(agents.agent(node))).topics();
+            Topics topics = ((TopicServer) logs.get(agents.agent(node))).topics();
             Optional<Partition> led = topics.partition("orders", 0).flatMap(topics::led);
             if (led.isPresent()) {
                 return led.get().log();

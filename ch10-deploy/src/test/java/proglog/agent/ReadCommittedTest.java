@@ -197,7 +197,7 @@ final class ReadCommittedTest {
         }
         ShownFigures shown = new ShownFigures(agents, kafka, name);
         List<String> up = new ArrayList<>(NODES);
-        List<String> inSync = new ArrayList<>(TestLogs.nodes(root.logs().describe(name)));
+        List<String> inSync = new ArrayList<>(TestPartitions.nodes(root.logs().describe(name)));
 
         compact();
         shown.await(up, 4, inSync); // with compacted offsets, but without the open transaction

@@ -103,7 +103,7 @@ final class ReadinessTest {
                                 Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
                         .all()
                         .get();
-                TestLogs.awaitWhole(client, "kafka:groups", 3);
+                TestPartitions.awaitWhole(client, "kafka:groups", 3);
             }
             agents.start("d");
             agents.start("e");
@@ -140,17 +140,19 @@ final class ReadinessTest {
             try (Proglog client = agents.connect("root")) {
                 for (String name : List.of("log", "vote", "stranded")) {
                     client.logs().create(name).append(Message.of("kept"));
-                    TestLogs.awaitWhole(client, name, 3);
+                    TestPartitions.awaitWhole(client, name, 3);
                 }
                 LogInfo stranded = client.logs().describe("stranded");
-                Path lostLog = TestLogs.directory(agents, "c", client.logs().describe("log"));
-                Path lostVote = TestLogs.directory(agents, "c", client.logs().describe("vote"));
-                List<String> ticket = TestLogs.tickets(lostLog);
+                Path lostLog = TestPartitions.directory(agents, "c", client.logs().describe("log"));
+                Path lostVote =
+                        TestPartitions.directory(agents, "c", client.logs().describe("vote"));
+                List<String> ticket = TestPartitions.tickets(lostLog);
                 List.of("b", "c").forEach(agents::stop);
                 Files.move(lostLog.resolve("log"), folder.resolve("lost-log"));
                 Files.delete(lostVote.resolve("vote"));
                 for (String node : List.of("b", "c")) {
-                    Files.move(TestLogs.directory(agents, node, stranded), folder.resolve(node));
+                    Files.move(
+                            TestPartitions.directory(agents, node, stranded), folder.resolve(node));
                     agents.launch(node);
                 }
 
@@ -161,10 +163,10 @@ final class ReadinessTest {
                     });
                 }
 
-                assertThat(TestLogs.tickets(lostLog)).hasSize(1).isNotEqualTo(ticket);
+                assertThat(TestPartitions.tickets(lostLog)).hasSize(1).isNotEqualTo(ticket);
                 assertThat(Path.of(lostVote + ".damaged")).exists();
                 for (String name : List.of("log", "vote")) {
-                    CopyInfo own = TestLogs.copy(client.logs().describe(name), "c");
+                    CopyInfo own = TestPartitions.copy(client.logs().describe(name), "c");
                     assertThat(own.getRole()).isEqualTo(CopyInfo.Role.ROLE_VOTER);
                     assertThat(own.getNext()).isEqualTo(1);
                 }

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.Bytes;
 import proglog.loadbalance.Proglog;
-import proglog.named.v1.AccessGrpc;
-import proglog.named.v1.ChangeRulesRequest;
-import proglog.named.v1.ChangeUserRequest;
-import proglog.named.v1.RuleLine;
+import proglog.topics.v1.AccessGrpc;
+import proglog.topics.v1.ChangeRulesRequest;
+import proglog.topics.v1.ChangeUserRequest;
+import proglog.topics.v1.RuleLine;
 
 /// Recovers the remaining node of a cluster of three.
 @Tag("cluster")

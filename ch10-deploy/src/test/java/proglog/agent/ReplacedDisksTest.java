@@ -43,8 +43,8 @@ final class ReplacedDisksTest {
 
             assertThat(agents.append(agents.leader(), "next")).isEqualTo(1);
             try (Proglog client = agents.connect("root")) {
-                LOGS.forEach(
-                        log -> assertThat(TestLogs.values(client.log(log))).containsExactly(log));
+                LOGS.forEach(log ->
+                        assertThat(TestPartitions.values(client.log(log))).containsExactly(log));
             }
         }
     }

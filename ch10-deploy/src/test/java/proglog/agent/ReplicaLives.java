@@ -413,7 +413,7 @@ final class ReplicaLives implements AutoCloseable {
     }
 
     private static void requireInSync(LogInfo info, String... nodes) {
-        assertThat(TestLogs.nodes(info)).containsExactlyInAnyOrder(nodes);
+        assertThat(TestPartitions.nodes(info)).containsExactlyInAnyOrder(nodes);
         for (CopyInfo copy : info.getCopiesList()) {
             assertThat(List.of(copy.getProblem(), copy.getRole(), copy.getNext()))
                     .as("the replica on %s", copy.getNode())
@@ -460,7 +460,7 @@ final class ReplicaLives implements AutoCloseable {
     /// The name of the watched replica's ticket. A replica that gives up its files draws another.
     List<String> tickets(Life life) {
         Path directory = directory(life, life.node);
-        return Files.exists(directory) ? TestLogs.tickets(directory) : List.of();
+        return Files.exists(directory) ? TestPartitions.tickets(directory) : List.of();
     }
 
     /// Waits until `check` has passed for each partition. Returns why it has not for the others.

@@ -21,9 +21,9 @@ import proglog.OffsetRange;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
 import proglog.logs.v1.Retention;
-import proglog.named.v1.DescribeHoldRequest;
-import proglog.named.v1.ExpiryGrpc;
-import proglog.named.v1.SetHoldRequest;
+import proglog.topics.v1.DescribeHoldRequest;
+import proglog.topics.v1.ExpiryGrpc;
+import proglog.topics.v1.SetHoldRequest;
 
 /// A backup that is older than the retention of its topic and of its default log. The old cluster
 /// runs on, and shows when retention would have deleted them.

@@ -78,14 +78,14 @@ final class RestoredIdentityTest {
 
             empty("c"); // b looks for it, too
             agents.start("c");
-            TestLogs.awaitWhole(client, "orders", 2);
+            TestPartitions.awaitWhole(client, "orders", 2);
             agents.stop("c");
             agents.start("c");
 
             assertThat(identity("c")).isEqualTo(identity("a"));
             assertThat(identity("b")).isEqualTo(ClusterIdentity.NONE);
-            TestLogs.awaitWhole(client, "orders", 2);
-            assertThat(TestLogs.values(client.log("orders")))
+            TestPartitions.awaitWhole(client, "orders", 2);
+            assertThat(TestPartitions.values(client.log("orders")))
                     .containsExactly("in the backup", "after the restore");
         }
     }

@@ -66,7 +66,7 @@ final class RetentionChangeTest {
             agents.startThree();
             try (Proglog client = agents.connect("root")) {
                 NamedLog log = client.logs().create("clicks");
-                TestLogs.awaitWhole(client, "clicks", 3);
+                TestPartitions.awaitWhole(client, "clicks", 3);
                 for (int i = 0; i < 40; i++) {
                     log.values().log().append(Bytes.wrap(new byte[100_000]));
                 }

@@ -186,7 +186,7 @@ final class RewrittenHistoryTest {
         new Restore(agents.config("a")).from(backup);
         agents.start("a");
         try (Proglog root = agents.connect("root")) {
-            TestLogs.awaitWhole(root, "orders", 1);
+            TestPartitions.awaitWhole(root, "orders", 1);
         }
     }
 
@@ -210,7 +210,7 @@ final class RewrittenHistoryTest {
         try (Proglog root = agents.connect("root")) {
             NamedLog orders = root.logs().create("orders");
             orders.append(Message.of("old"));
-            Path files = TestLogs.directory(agents, "a", root.logs().describe("orders"));
+            Path files = TestPartitions.directory(agents, "a", root.logs().describe("orders"));
             agents.stop("a");
             copy(files, before);
             agents.start("a");

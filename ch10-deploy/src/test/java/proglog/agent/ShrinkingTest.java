@@ -37,18 +37,21 @@ final class ShrinkingTest {
                     agents.settings(node).put(Setting.LEAVE_ON_STOP, "true");
                     agents.launch(node);
                     Background.until(() -> agents.isReady(node));
-                    assertThat(TestLogs.copy(client.logs().describe("orders"), node).getRole())
+                    assertThat(
+                                    TestPartitions.copy(client.logs().describe("orders"), node)
+                                            .getRole())
                             .isEqualTo(CopyInfo.Role.ROLE_VOTER);
                 }
 
                 agents.stop("c");
-                assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, "orders", 2)))
+                assertThat(TestPartitions.nodes(TestPartitions.awaitWhole(client, "orders", 2)))
                         .containsExactly("a", "b");
                 agents.stop("b");
 
-                TestLogs.awaitWhole(client, "orders", 1);
+                TestPartitions.awaitWhole(client, "orders", 1);
                 client.log("orders").append(Message.of("alone"));
-                assertThat(TestLogs.values(client.log("orders"))).containsExactly("kept", "alone");
+                assertThat(TestPartitions.values(client.log("orders")))
+                        .containsExactly("kept", "alone");
             }
         }
     }
@@ -62,7 +65,7 @@ final class ShrinkingTest {
             agents.startThree();
             try (Proglog client = agents.connect("root")) {
                 LOGS.forEach(name -> client.logs().create(name).append(Message.of(name)));
-                LOGS.forEach(name -> TestLogs.awaitWhole(client, name, 3));
+                LOGS.forEach(name -> TestPartitions.awaitWhole(client, name, 3));
                 agents.start("d");
                 agents.start("e");
                 Background.until(() -> agents.isReady("d") && agents.isReady("e"));
@@ -77,9 +80,10 @@ final class ShrinkingTest {
                 for (String name : LOGS) {
                     client.log(name).append(Message.of("later"));
                     client.logs().move(name, "c", Optional.empty());
-                    assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, name, 3)))
+                    assertThat(TestPartitions.nodes(TestPartitions.awaitWhole(client, name, 3)))
                             .containsExactly("a", "d", "e");
-                    assertThat(TestLogs.values(client.log(name))).containsExactly(name, "later");
+                    assertThat(TestPartitions.values(client.log(name)))
+                            .containsExactly(name, "later");
                 }
             }
         }
@@ -104,9 +108,12 @@ final class ShrinkingTest {
                 for (boolean stops : List.of(false, true)) {
                     client.logs().move("orders", "c", Optional.of("d"));
                     LogInfo moving =
-                            TestLogs.await(
-                                    client, "orders", now -> TestLogs.copy(now, "d").getNext() > 0);
-                    assertThat(TestLogs.copy(moving, "d").getProblem()).contains("catching up");
+                            TestPartitions.await(
+                                    client,
+                                    "orders",
+                                    now -> TestPartitions.copy(now, "d").getNext() > 0);
+                    assertThat(TestPartitions.copy(moving, "d").getProblem())
+                            .contains("catching up");
                     assertThat(agents.isReady("d")).as("the target stays ready").isTrue();
                     if (stops) {
                         agents.stop("d");
@@ -114,7 +121,7 @@ final class ShrinkingTest {
 
                     client.logs().move("orders", "d", Optional.of("c"));
 
-                    assertThat(TestLogs.nodes(TestLogs.awaitWhole(client, "orders", 3)))
+                    assertThat(TestPartitions.nodes(TestPartitions.awaitWhole(client, "orders", 3)))
                             .containsExactly("a", "b", "c");
                 }
                 agents.stop("a");

@@ -59,14 +59,14 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.loadbalance.Proglog;
-import proglog.named.v1.AccessGrpc;
-import proglog.named.v1.ChangeRulesRequest;
-import proglog.named.v1.ChangeUserRequest;
-import proglog.named.v1.ChangeUserRequest.Step;
-import proglog.named.v1.ListAccessRequest;
-import proglog.named.v1.ListAccessResponse;
-import proglog.named.v1.RuleLine;
-import proglog.security.CertsCommand;
+import proglog.security.cli.CertsCommand;
+import proglog.topics.v1.AccessGrpc;
+import proglog.topics.v1.ChangeRulesRequest;
+import proglog.topics.v1.ChangeUserRequest;
+import proglog.topics.v1.ChangeUserRequest.Step;
+import proglog.topics.v1.ListAccessRequest;
+import proglog.topics.v1.ListAccessResponse;
+import proglog.topics.v1.RuleLine;
 
 /// Users and rules that the cluster stores, as Kafka's clients change and use them.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

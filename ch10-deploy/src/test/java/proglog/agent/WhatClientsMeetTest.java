@@ -26,7 +26,7 @@ import proglog.logs.v1.NodeNote;
 /// `CertificateWatchTest` have the rules.
 final class WhatClientsMeetTest {
 
-    private static final String CHECK = "proglog.named.ReachCheck";
+    private static final String CHECK = "proglog.topics.ReachCheck";
 
     @Test
     @Tag("seconds")

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.cli.TestCli.Result;
+import proglog.cli.local.KafkaAclListTest;
 
 /// `proglog user` and `proglog acl` on a local cluster.
 @Tag("slow")

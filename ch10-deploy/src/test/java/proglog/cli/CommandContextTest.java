@@ -11,7 +11,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import proglog.grpc.Terminal;
+import proglog.cli.node.SuppliedAcl;
+import proglog.cli.terminal.CommandContext;
+import proglog.grpc.cli.Terminal;
 
 /// What a command learns from its environment.
 final class CommandContextTest {
@@ -69,7 +71,7 @@ final class CommandContextTest {
 
     @Test
     void theSuppliedAclIsThatOfTheProject() {
-        assertThat(SuppliedAccessList.of(with(Map.of())).folder())
+        assertThat(SuppliedAcl.of(with(Map.of())).folder())
                 .isEqualTo(Path.of("broker/topics/acl").toAbsolutePath());
     }
 }

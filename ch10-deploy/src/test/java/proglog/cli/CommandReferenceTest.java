@@ -25,7 +25,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import proglog.ReferencePage;
 import proglog.agent.Setting;
-import proglog.grpc.Terminal;
+import proglog.cli.terminal.CommandContext;
+import proglog.grpc.cli.Terminal;
 
 /// Generates the manual's pages of commands and of exit codes from the commands' own help.
 final class CommandReferenceTest {

@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import proglog.cli.terminal.CommandContext;
 
 /// Shell completion keeps up with the launcher, which handles some commands itself.
 final class CompletionCommandTest {

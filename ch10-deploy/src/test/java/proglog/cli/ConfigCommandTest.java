@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.agent.Setting;
+import proglog.cli.terminal.CommandContext;
 
 /// What `proglog config` prints, and what it refuses.
 final class ConfigCommandTest {

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.cli.node.ConsoleToken;
+import proglog.cli.node.LocalNode;
 
 /// The admin ports of a local cluster, and the token that `up` prints for them.
 final class ConsoleLinkTest {

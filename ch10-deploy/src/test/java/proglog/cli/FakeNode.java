@@ -82,7 +82,7 @@ import proglog.v1.ProduceResponse;
 
 /// A node with partitions in memory, for commands that need responses but no cluster. It stores
 /// records and positions, and only notes the other changes that it is asked for.
-final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
+public final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
 
     private static final Metadata.Key<String> HEADER =
             Metadata.Key.of("proglog-log", Metadata.ASCII_STRING_MARSHALLER);
@@ -90,21 +90,21 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
             Metadata.Key.of("proglog-read-committed", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<String> LOG = Context.key("log");
 
-    final List<GroupInfo> groups = new CopyOnWriteArrayList<>();
-    final Set<String> changes = new CopyOnWriteArraySet<>();
+    public final List<GroupInfo> groups = new CopyOnWriteArrayList<>();
+    public final Set<String> changes = new CopyOnWriteArraySet<>();
 
     /// How calls fail, by their method and log: `ResetGroup orders:1`. The default log is "".
-    final Map<String, Status> failures = new ConcurrentHashMap<>();
+    public final Map<String, Status> failures = new ConcurrentHashMap<>();
 
     /// The calls that have arrived, named in the same way.
-    final Set<String> calls = ConcurrentHashMap.newKeySet();
+    public final Set<String> calls = ConcurrentHashMap.newKeySet();
 
     /// The logs that only a list has which a majority has confirmed.
-    final Set<String> latest = ConcurrentHashMap.newKeySet();
+    public final Set<String> latest = ConcurrentHashMap.newKeySet();
 
-    final AtomicBoolean isStale = new AtomicBoolean();
-    final AtomicInteger hidden = new AtomicInteger();
-    final AtomicBoolean leads = new AtomicBoolean(true);
+    public final AtomicBoolean isStale = new AtomicBoolean();
+    public final AtomicInteger hidden = new AtomicInteger();
+    public final AtomicBoolean leads = new AtomicBoolean(true);
 
     private final SettableClock clock = new SettableClock();
     private final Map<String, LogInfo> logs = new ConcurrentSkipListMap<>();
@@ -114,7 +114,7 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
     private final LogServer server;
     private final TestCli cli;
 
-    FakeNode(Path folder, BindableService... more) throws IOException {
+    public FakeNode(Path folder, BindableService... more) throws IOException {
         var builder = LogServer.builder().intercept(new Naming());
         for (BindableService service : more) {
             builder = builder.serve(service);
@@ -127,7 +127,7 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
     }
 
     /// Adds a log with these values. Each record is an hour later than the last one of any log.
-    FakeNode add(String name, String... values) {
+    public FakeNode add(String name, String... values) {
         logs.put(
                 name,
                 LogInfo.newBuilder().setName(name).setId(logs.size() + 1).setLeader("a").build());
@@ -138,35 +138,35 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
         return this;
     }
 
-    void change(String name, UnaryOperator<LogInfo.Builder> change) {
+    public void change(String name, UnaryOperator<LogInfo.Builder> change) {
         logs.computeIfPresent(name, (_, log) -> change.apply(log.toBuilder()).build());
     }
 
-    InMemoryLog records(String name) {
+    public InMemoryLog records(String name) {
         return records.computeIfAbsent(name, _ -> new InMemoryLog(clock));
     }
 
-    List<Message> messages(String name) {
+    public List<Message> messages(String name) {
         return LongStream.range(0, records(name).offsets().next())
                 .mapToObj(offset -> Message.ofEnvelope(records(name).read(offset).value()))
                 .toList();
     }
 
-    Map<String, Long> positions(String name) {
+    public Map<String, Long> positions(String name) {
         return positions.computeIfAbsent(name, _ -> new ConcurrentHashMap<>());
     }
 
-    Proglog connect() {
+    public Proglog connect() {
         return Proglog.connect(address(), InsecureChannelCredentials.create());
     }
 
-    TestCli cli() {
+    public TestCli cli() {
         return cli;
     }
 
     /// A client retries a call that takes two seconds. If the retry meets one of the [#failures],
     /// the command reports a doubt instead of that failure, and so it is run again.
-    TestCli.Result run(String command, String... lines) {
+    public TestCli.Result run(String command, String... lines) {
         byte[] input = String.join("\n", lines).getBytes(StandardCharsets.UTF_8);
         AtomicReference<TestCli.Result> last = new AtomicReference<>();
         Background.until(() -> {
@@ -178,7 +178,7 @@ final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseable {
     }
 
     /// The rows that a command prints, which must end with this exit code.
-    List<String> rows(int exitCode, String command, String... lines) {
+    public List<String> rows(int exitCode, String command, String... lines) {
         TestCli.Result result = run(command, lines);
         assertThat(result.exitCode()).as(result.printed()).isEqualTo(exitCode);
         return Rows.of(result.printed());

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.cli.terminal.PartitionTables;
 import proglog.logs.v1.CopyInfo;
 
 /// What the commands for single logs and for positions ask a node for, and what they print.
@@ -39,7 +40,7 @@ final class LogCommandsTest {
         node.change("t:1", log -> log.setIsStale(true));
 
         assertThat(node.run("log describe t:1").printed())
-                .contains("use ./proglog topic describe t", "[0, 1)", LogTables.STALE);
+                .contains("use ./proglog topic describe t", "[0, 1)", PartitionTables.STALE);
     }
 
     @Test

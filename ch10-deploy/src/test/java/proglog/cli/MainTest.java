@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import proglog.agent.Version;
+import proglog.cli.node.ConfigCommand;
+import proglog.cli.terminal.CommandContext;
 
 final class MainTest {
 

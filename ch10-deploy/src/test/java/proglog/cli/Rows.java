@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// Printed tables as lines with a `|` between the columns, so that no test depends on their widths.
-final class Rows {
+public final class Rows {
 
     private Rows() {}
 
-    static List<String> of(Consumer<PrintWriter> printer) {
+    public static List<String> of(Consumer<PrintWriter> printer) {
         StringWriter text = new StringWriter();
         printer.accept(new PrintWriter(text));
         return of(text.toString());

@@ -17,10 +17,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import proglog.FreePorts;
-import proglog.grpc.Terminal;
+import proglog.cli.node.ClusterDirectory;
+import proglog.cli.node.ClusterPlan;
+import proglog.cli.terminal.CommandContext;
+import proglog.grpc.cli.Terminal;
 
 /// The command line with a local cluster of its own. For many threads.
-final class TestCli implements AutoCloseable {
+public final class TestCli implements AutoCloseable {
 
     static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
@@ -35,9 +38,9 @@ final class TestCli implements AutoCloseable {
     ///
     /// @param records the bytes written for records, one char each
     /// @param changed the cluster that it says it has changed, if any; `printed` lacks that line
-    record Result(int exitCode, String printed, String records, String changed) {
+    public record Result(int exitCode, String printed, String records, String changed) {
 
-        Result(int exitCode, String printed, String records) {
+        public Result(int exitCode, String printed, String records) {
             this(exitCode, printed, records, "");
         }
     }
@@ -48,7 +51,7 @@ final class TestCli implements AutoCloseable {
         this.environment = environment;
     }
 
-    static TestCli in(Path folder) throws IOException {
+    public static TestCli in(Path folder) throws IOException {
         int port = FreePorts.row(10 * (ClusterPlan.DEFAULT_NODES + 1)).getFirst();
         Map<String, String> environment =
                 Map.of(
@@ -60,7 +63,7 @@ final class TestCli implements AutoCloseable {
     }
 
     /// A command line whose nodes have the flags of a test's JVM, since they live for seconds too.
-    static TestCli withQuickNodes(Path folder) throws IOException {
+    public static TestCli withQuickNodes(Path folder) throws IOException {
         Path home = Files.createDirectory(folder.resolve("home"));
         Files.writeString(
                 home.resolve("jvm.flags"),
@@ -70,32 +73,32 @@ final class TestCli implements AutoCloseable {
     }
 
     /// The same with another environment variable.
-    TestCli with(String variable, String value) {
+    public TestCli with(String variable, String value) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(variable, value);
         return new TestCli(directory.path(), port, more);
     }
 
-    ClusterDirectory directory() {
+    public ClusterDirectory directory() {
         return directory;
     }
 
-    CommandContext context() {
+    public CommandContext context() {
         return new CommandContext(
                 environment,
                 new Terminal(InputStream.nullInputStream(), OutputStream.nullOutputStream()));
     }
 
     /// The client port of the first node.
-    int port() {
+    public int port() {
         return port;
     }
 
-    Result run(String... arguments) {
+    public Result run(String... arguments) {
         return run(new ByteArrayInputStream(new byte[0]), arguments);
     }
 
-    Result run(InputStream in, String... arguments) {
+    public Result run(InputStream in, String... arguments) {
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         StringWriter said = new StringWriter();
         PrintWriter out = new PrintWriter(said, true);
@@ -107,7 +110,7 @@ final class TestCli implements AutoCloseable {
     }
 
     /// Runs a command that writes its records to `records`.
-    int exitCode(OutputStream records, String... arguments) {
+    public int exitCode(OutputStream records, String... arguments) {
         return commands(InputStream.nullInputStream(), records, arguments)
                 .setErr(new PrintWriter(PrintWriter.nullWriter()))
                 .execute(arguments);

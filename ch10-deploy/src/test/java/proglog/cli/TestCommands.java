@@ -11,7 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import proglog.grpc.Terminal;
+import proglog.cli.terminal.CommandContext;
+import proglog.grpc.cli.Terminal;
 
 /// The command line, for tests of other packages that have nodes of their own.
 public final class TestCommands {

@@ -37,8 +37,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import proglog.Background;
+import proglog.cli.dev.DevCommand;
+import proglog.cli.terminal.CommandContext;
 import proglog.grpc.Parts;
-import proglog.grpc.Terminal;
+import proglog.grpc.cli.Terminal;
 
 /// The commands on a topic that ends in an aborted and an undecided record.
 @Tag("seconds")

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.InMemoryLog;
 import proglog.LogRecord;
-import proglog.grpc.ShownRecord;
+import proglog.grpc.cli.ShownRecord;
 
 /// The last records of a log, as people look at them.
 final class RecentRecordsTest {

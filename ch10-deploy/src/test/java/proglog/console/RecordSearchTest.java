@@ -17,7 +17,7 @@ import proglog.InMemoryLog;
 import proglog.LogRecord;
 import proglog.OffsetOutOfRangeException;
 import proglog.SettableClock;
-import proglog.grpc.ShownRecord;
+import proglog.grpc.cli.ShownRecord;
 import proglog.http.Request;
 
 /// What the page finds in a log of ten records, one an hour: `r0` at midnight to `r9` at 09:00.

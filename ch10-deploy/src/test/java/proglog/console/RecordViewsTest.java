@@ -14,11 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Bytes;
 import proglog.LogUnavailableException;
-import proglog.grpc.ShownRecord;
+import proglog.grpc.cli.ShownRecord;
 import proglog.http.Request;
 import proglog.http.Response;
 import proglog.loadbalance.Message;
-import proglog.named.NamedLogs;
+import proglog.topics.TopicServer;
 
 /// How keys, headers and values are shown and asked for.
 final class RecordViewsTest {
@@ -26,7 +26,7 @@ final class RecordViewsTest {
     private final GappedLog log = new GappedLog();
 
     private ShownRecord put(Message message) {
-        return NamedLogs.opened(log.put(log.offsets().next(), Instant.ofEpochMilli(7), message));
+        return TopicServer.opened(log.put(log.offsets().next(), Instant.ofEpochMilli(7), message));
     }
 
     private Response get(String route, Map<String, List<String>> query) {
@@ -37,7 +37,7 @@ final class RecordViewsTest {
         return Objects.requireNonNull(
                         new RecordRoutes(
                                         log,
-                                        NamedLogs::opened,
+                                        TopicServer::opened,
                                         new ReadPermits(),
                                         outcomes,
                                         OptionalInt.of(0))

@@ -20,8 +20,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import proglog.BackgroundThread;
 import proglog.Bytes;
+import proglog.background.BackgroundThread;
 import proglog.grpc.Parts;
 
 /// The topics, the producer and the consumer groups of a small shop, for pictures of the console.

@@ -24,7 +24,7 @@ import proglog.CommitLog;
 import proglog.InMemoryLog;
 import proglog.LogRecord;
 import proglog.loadbalance.Message;
-import proglog.named.NamedLogs;
+import proglog.topics.TopicServer;
 
 /// Searches in partitions with gaps, without a cluster.
 final class TopicSearchTest {
@@ -107,7 +107,7 @@ final class TopicSearchTest {
         GappedLog log = addPartition();
         LogRecord early = log.put(5, Instant.EPOCH, Message.of("early"));
         LogRecord late = log.put(FAR, Instant.EPOCH, Message.of("late"));
-        RecordSearch search = new RecordSearch(log, NamedLogs::opened);
+        RecordSearch search = new RecordSearch(log, TopicServer::opened);
 
         var before = new RecordQuery("0", "99", Bytes.EMPTY, 9, true, ZoneOffset.UTC);
         assertThat(Searches.complete(() -> search.find(before)))

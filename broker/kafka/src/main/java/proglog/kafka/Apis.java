@@ -59,11 +59,48 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
-import proglog.kafka.KafkaListener.Protocol;
-import proglog.named.Topics;
+import proglog.kafka.admin.AdminApis;
+import proglog.kafka.admin.BrokerConfig;
+import proglog.kafka.admin.ConfigsApi;
+import proglog.kafka.admin.DeleteRecordsApi;
+import proglog.kafka.admin.MetadataApi;
+import proglog.kafka.admin.TopicsApi;
+import proglog.kafka.fetch.FetchApi;
+import proglog.kafka.fetch.FetchSessions;
+import proglog.kafka.fetch.OffsetsApi;
+import proglog.kafka.groups.AbsentGroups;
+import proglog.kafka.groups.CommitsApi;
+import proglog.kafka.groups.Coordinator;
+import proglog.kafka.groups.EpochGroupsApi;
+import proglog.kafka.groups.FindCoordinatorApi;
+import proglog.kafka.groups.GroupsApi;
+import proglog.kafka.groups.GrowthNotices;
+import proglog.kafka.groups.OffsetFetchApi;
+import proglog.kafka.network.Arrival;
+import proglog.kafka.network.Connection;
+import proglog.kafka.network.KafkaListener.Protocol;
+import proglog.kafka.network.Listeners;
+import proglog.kafka.network.MemoryPool;
+import proglog.kafka.network.RequestHandler;
+import proglog.kafka.produce.Presence;
+import proglog.kafka.produce.ProduceApi;
+import proglog.kafka.protocol.Caller;
+import proglog.kafka.protocol.DevAdvice;
+import proglog.kafka.protocol.ErrorCodes;
+import proglog.kafka.protocol.KafkaErrors;
+import proglog.kafka.protocol.Limits;
+import proglog.kafka.protocol.Reauthorization;
+import proglog.kafka.protocol.Request;
+import proglog.kafka.protocol.ServedVersions;
+import proglog.kafka.protocol.TopicIds;
+import proglog.kafka.transactions.LateRequests;
+import proglog.kafka.transactions.TransactionAdminApi;
+import proglog.kafka.transactions.TransactionOffsetsApi;
+import proglog.kafka.transactions.TransactionsApi;
+import proglog.topics.Topics;
 
 /// Dispatches each request to its handler. Thread-safe.
-final class Apis {
+public final class Apis {
 
     private static final Duration LOADING = Duration.ofSeconds(2);
 
@@ -107,7 +144,7 @@ final class Apis {
     private final PortMetrics metrics;
     private final AdminApis admin;
 
-    Apis(
+    public Apis(
             Topics all,
             Listeners listeners,
             Function<Protocol, ServedVersions> served,
@@ -149,7 +186,7 @@ final class Apis {
     }
 
     /// The handler for one connection.
-    RequestHandler after(Arrival arrival) {
+    public RequestHandler after(Arrival arrival) {
         return new RequestHandler() {
             @Override
             public void handle(Request request, Connection connection) {

@@ -4,10 +4,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.BiFunction;
 import proglog.HostPort;
-import proglog.kafka.KafkaListener.Protocol;
+import proglog.kafka.network.KafkaListener.Protocol;
+import proglog.kafka.network.Listener;
 
 /// A listener of the single node of `proglog dev`, in plaintext and without an ACL. Unlike a
-/// [KafkaListener], it may have any address, and may tell each client another one. Immutable.
+/// `KafkaListener`, it may have any address, and may tell each client another one. Immutable.
 ///
 /// @param bind the address it listens on
 /// @param advertised the address that a client is told, by the local and the remote address of its

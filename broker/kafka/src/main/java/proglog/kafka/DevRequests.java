@@ -3,6 +3,10 @@ package proglog.kafka;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractRequest;
+import proglog.kafka.network.Connection;
+import proglog.kafka.network.RequestHandler;
+import proglog.kafka.protocol.DevAdvice;
+import proglog.kafka.protocol.Request;
 
 /// Handles the requests to `proglog dev`. A topic may ask for any number of replicas and gets one,
 /// so that an application runs with its settings for production. Immutable.

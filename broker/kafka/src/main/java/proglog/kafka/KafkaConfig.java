@@ -3,7 +3,9 @@ package proglog.kafka;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import proglog.kafka.KafkaListener.Protocol;
+import proglog.kafka.network.KafkaListener;
+import proglog.kafka.network.KafkaListener.Protocol;
+import proglog.kafka.network.KafkaTls;
 
 /// The configuration of a node's listeners for Kafka's clients. Immutable.
 ///

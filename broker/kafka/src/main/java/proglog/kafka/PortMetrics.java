@@ -14,7 +14,8 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import proglog.named.Topics;
+import proglog.kafka.fetch.FetchedRecords;
+import proglog.topics.Topics;
 
 /// The metrics of the port: requests, the errors in their responses, fetched records, and bytes on
 /// the wire, which it sees as the first handler of each connection. Thread-safe.

@@ -1,39 +1,28 @@
-/// Kafka's protocol in front of the topics. A node opens a [KafkaPort].
+/// Kafka's protocol in front of the topics. Start with [KafkaPort], which a node opens with a
+/// [KafkaConfig], and which builds the pipeline of each connection. Go on to [Apis], which
+/// dispatches each request to its handler.
 ///
-/// ## Design
-///
-/// Each partition is a Raft group, and that group's leader is the partition's leader. This module
-/// stores nothing itself: `proglog.named` replicates all durable state. Kafka's generated message
-/// classes decode the requests and encode the responses ([Wire]).
+/// **Design.** Each partition is a Raft group, and that group's leader is the partition's leader.
+/// This module stores nothing itself: `proglog.topics` replicates all durable state. Each family of
+/// requests has a package below this one:
 ///
 /// ```text
-///   socket ─▶ FrameReader ─▶ Connection ─▶ Apis ─┬▶ ProduceApi, FetchApi ───▶ Partition
-///             event loop     a virtual thread    ├▶ MetadataApi, TopicsApi ─▶ catalogue
-///                                                └▶ GroupsApi, CommitsApi ──▶ Coordinator
+///   socket ─▶ network ─▶ Apis ─┬▶ produce, fetch ─▶ Partition
+///                              ├▶ admin ──────────▶ Topics, and so the catalogue
+///                              ├▶ groups ─────────▶ GroupStore
+///                              └▶ transactions ───▶ Transactions
 /// ```
 ///
-/// A [Connection] handles its requests in order, and pipelines appends. Memory is reserved in a
-/// [MemoryPool] before it is used. Under load the node applies backpressure instead of rejecting
-/// requests, because a retry could reorder a producer's batches. A stalled client that holds memory
-/// for which other clients wait is disconnected ([Transfer]).
+/// All of them decode and encode with `protocol`. A batch is stored and fetched as its producer
+/// sent it, and both Kafka's clients and ours read all records. [Features] tells clients which
+/// protocols they may choose. On the node of `proglog dev`, [DevRequests] and the package `faults`
+/// stand in front of the handlers.
 ///
-/// A batch is stored and fetched as its producer sent it. [ProducedBatch] validates it once, and
-/// [FetchedRecords] copies it into a response. [Envelopes] encodes the records of our own clients,
-/// so both kinds of client read all records.
+/// **Invariant.** No other package of the module uses this one, so a new kind of request needs only
+/// its handler, a case in [Apis], a line in `ServedVersions`, and its row in the table of
+/// permissions, `Need`.
 ///
-/// [ConsumerGroup] implements the classic group protocol without a thread, a clock or a disk, and
-/// [EpochGroup] that of KIP-848. The [Coordinator] runs all groups on the node that leads their
-/// partition, and [GroupRoom] limits their memory. [AdminApis] serves admin tools.
-///
-/// After a recovery, [OffsetsApi] tells consumers where the partition was truncated, and the
-/// coordinator rebalances the groups that read it.
-///
-/// A node has one or more [KafkaListener]s, which share threads, memory and handlers. On a listener
-/// with passwords, a [Login] precedes the [FrameReader] until the client's principal is known.
-///
-/// ## What it leaves out
-///
-/// The port has no share groups or quotas.
+/// **What it leaves out.** The port has no share groups or quotas.
 @NullMarked
 package proglog.kafka;
 

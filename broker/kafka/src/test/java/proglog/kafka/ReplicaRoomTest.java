@@ -1,7 +1,7 @@
 package proglog.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static proglog.kafka.LoneBroker.deadline;
+import static proglog.kafka.protocol.LoneBroker.deadline;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,10 +19,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Appender;
-import proglog.named.Partition;
-import proglog.named.Transactions;
-import proglog.named.v1.LogState;
-import proglog.named.v1.ProducerEpoch;
+import proglog.kafka.protocol.LoneBroker;
+import proglog.topics.Transactions;
+import proglog.topics.partition.Partition;
+import proglog.topics.v1.PartitionEntry;
+import proglog.topics.v1.ProducerEpoch;
 
 @Tag("seconds")
 final class ReplicaRoomTest {
@@ -37,7 +38,7 @@ final class ReplicaRoomTest {
         broker = LoneBroker.start(directory);
     }
 
-    private static LogState state(String topic) {
+    private static PartitionEntry state(String topic) {
         return broker.topics().partition(topic, 0).orElseThrow();
     }
 

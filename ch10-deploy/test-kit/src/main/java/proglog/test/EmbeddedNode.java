@@ -20,10 +20,10 @@ import proglog.agent.DevNode;
 import proglog.agent.Setting;
 import proglog.grpc.Parts;
 import proglog.kafka.KafkaConfig;
-import proglog.named.Topics;
-import proglog.security.CertsCommand;
 import proglog.security.Security;
 import proglog.security.TlsFiles;
+import proglog.security.cli.CertsCommand;
+import proglog.topics.Topics;
 
 /// A node without an admin port and without gossip, which would need flags for the JVM. Only this
 /// class and [KafkaClasses] name the node's classes, which Java 21 cannot load. Not thread-safe.
@@ -42,13 +42,14 @@ final class EmbeddedNode {
                     Setting.KAFKA_AUTO_CREATE);
 
     private final Parts parts;
-    private final ScratchFolder folder;
+    private final ScratchDirectory folder;
     private final AgentConfig config;
     private final Security security;
     private final Topics topics;
     private Optional<String> kafka = Optional.empty(); // the open Kafka port's address
 
-    private EmbeddedNode(ScratchFolder folder, AgentConfig config, Parts parts) throws IOException {
+    private EmbeddedNode(ScratchDirectory folder, AgentConfig config, Parts parts)
+            throws IOException {
         this.parts = parts;
         this.folder = folder;
         this.config = config;
@@ -60,7 +61,7 @@ final class EmbeddedNode {
         this.topics = DevNode.startEmbedded(config, security, parts);
     }
 
-    static EmbeddedNode start(ScratchFolder folder, Map<String, String> own) throws IOException {
+    static EmbeddedNode start(ScratchDirectory folder, Map<String, String> own) throws IOException {
         Map<Setting, String> settings = settings(folder);
         own.forEach((key, value) -> settings.put(setting(key), value));
         settings.merge(
@@ -124,7 +125,7 @@ final class EmbeddedNode {
                                                 SETTINGS.stream().map(Setting::key).toList())));
     }
 
-    private static Map<Setting, String> settings(ScratchFolder folder) throws IOException {
+    private static Map<Setting, String> settings(ScratchDirectory folder) throws IOException {
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
         settings.put(Setting.NODE_NAME, "test");
         settings.put(Setting.BOOTSTRAP, "true");

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Objects;
 import proglog.grpc.Parts;
 import proglog.kafka.KafkaConfig;
-import proglog.kafka.KafkaListener;
-import proglog.kafka.KafkaTls;
-import proglog.named.Topics;
+import proglog.kafka.network.KafkaListener;
+import proglog.kafka.network.KafkaTls;
 import proglog.observability.Telemetry;
 import proglog.security.Security;
+import proglog.topics.Topics;
 
 /// Loads the node's Kafka port with a `kafka-clients` of its own. The port needs classes that
 /// differ between versions of that library, and the application may use any version.
@@ -82,7 +82,7 @@ final class KafkaClasses extends URLClassLoader {
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         boolean isOfPort =
-                name.startsWith(KafkaConfig.class.getPackageName() + ".")
+                name.startsWith("proglog.kafka.")
                         && SHARED.stream().noneMatch(type -> name.startsWith(type.getName()));
         if (!isOfPort && !name.startsWith("org.apache.kafka.")) {
             return super.loadClass(name, resolve);

@@ -42,7 +42,7 @@ public final class ProglogContainer extends GenericContainer<ProglogContainer> {
                     "root.pem",
                     "root-key.pem");
 
-    private volatile Optional<ScratchFolder> folder = Optional.empty(); // while it runs
+    private volatile Optional<ScratchDirectory> folder = Optional.empty(); // while it runs
 
     /// A container of `image`, which `./proglog image` builds.
     public ProglogContainer(String image) {
@@ -60,7 +60,7 @@ public final class ProglogContainer extends GenericContainer<ProglogContainer> {
     // The container creates the certificates, because that needs Java 25.
     @Override
     protected void configure() {
-        ScratchFolder own = folder.orElseGet(ScratchFolder::create);
+        ScratchDirectory own = folder.orElseGet(ScratchDirectory::create);
         folder = Optional.of(own);
         try (GenericContainer<?> maker =
                 new GenericContainer<>(DockerImageName.parse(getDockerImageName()))) {
@@ -96,14 +96,14 @@ public final class ProglogContainer extends GenericContainer<ProglogContainer> {
         return running().connect(target());
     }
 
-    private ScratchFolder running() {
+    private ScratchDirectory running() {
         return folder.orElseThrow(() -> new IllegalStateException("the container is not started"));
     }
 
     @Override
     public void stop() {
         super.stop();
-        folder.ifPresent(ScratchFolder::close);
+        folder.ifPresent(ScratchDirectory::close);
         folder = Optional.empty();
     }
 }

@@ -14,10 +14,10 @@ public final class ProglogNode implements AutoCloseable {
             "use ProglogContainer, or for Kafka's clients dev.proglog:proglog-kafka-test, which"
                     + " needs only Java 17 and brings no library";
 
-    private final ScratchFolder folder;
+    private final ScratchDirectory folder;
     private final EmbeddedNode node;
 
-    private ProglogNode(ScratchFolder folder, EmbeddedNode node) {
+    private ProglogNode(ScratchDirectory folder, EmbeddedNode node) {
         this.folder = folder;
         this.node = node;
     }
@@ -35,7 +35,7 @@ public final class ProglogNode implements AutoCloseable {
             throw new IllegalStateException(
                     "a node needs Java %s: run the tests with it, or %s".formatted(JAVA, OTHERS));
         }
-        ScratchFolder folder = ScratchFolder.create();
+        ScratchDirectory folder = ScratchDirectory.create();
         try {
             return new ProglogNode(folder, EmbeddedNode.start(folder, settings));
         } catch (IOException failure) {

@@ -23,8 +23,8 @@ import proglog.agent.Backup;
 import proglog.agent.BackupSource;
 import proglog.loadbalance.Message;
 import proglog.loadbalance.Proglog;
-import proglog.named.v1.BalancerGrpc;
-import proglog.named.v1.RebalanceRequest;
+import proglog.topics.v1.BalancerGrpc;
+import proglog.topics.v1.RebalanceRequest;
 
 @Tag("seconds")
 final class ProglogExtensionTest {

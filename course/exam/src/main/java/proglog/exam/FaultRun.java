@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import proglog.cli.ProcessControl;
+import proglog.cli.node.ProcessControl;
 import proglog.consensus.ClusterNode;
 import proglog.course.Client;
 import proglog.course.ClientConfig;

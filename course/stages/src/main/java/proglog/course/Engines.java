@@ -29,9 +29,9 @@ import proglog.consensus.course.CourseConsensus;
 import proglog.consensus.jraft.JRaftConsensus;
 import proglog.raft.RaftDriver;
 import proglog.raft.RaftServer;
-import proglog.security.CertsCommand;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
+import proglog.security.cli.CertsCommand;
 
 /// Starts Raft below a state machine, with its files and its connections to the other nodes.
 ///

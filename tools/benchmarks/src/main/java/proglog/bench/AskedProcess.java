@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import proglog.cli.ProcessControl;
+import proglog.cli.node.ProcessControl;
 
 /// A child JVM that answers questions: one line on its standard input, one on its standard output.
 /// For one thread only.

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 import proglog.CommitLogException;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 
 /// A command that runs a list of measurements and prints their figures as JSON. The commands
 /// `storage`, `rpc` and `cluster` extend it. For one thread only.

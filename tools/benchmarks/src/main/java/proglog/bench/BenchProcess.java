@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import proglog.cli.ProcessControl;
+import proglog.cli.node.ProcessControl;
 
 /// A child JVM that runs one node, by default with a heap of 256 MiB at most. For one thread only.
 public final class BenchProcess implements AutoCloseable {

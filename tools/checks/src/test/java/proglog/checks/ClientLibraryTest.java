@@ -47,7 +47,7 @@ final class ClientLibraryTest {
     @TempDir private Path folder;
 
     ClientLibraryTest() {
-        port = PageFolder.freePorts();
+        port = PageDirectory.freePorts();
     }
 
     @AfterEach

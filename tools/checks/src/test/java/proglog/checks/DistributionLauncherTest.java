@@ -39,13 +39,13 @@ final class DistributionLauncherTest {
         Files.copy(real.resolve("tools/launcher/launcher.sh"), home.resolve("lib/launcher.sh"));
         Files.copy(
                 real.resolve("tools/launcher/launcher.flags"), home.resolve("lib/launcher.flags"));
-        PageFolder.copy(ToolFolder.launcherClasses(), home.resolve("lib/launcher"));
+        PageDirectory.copy(ToolDirectory.launcherClasses(), home.resolve("lib/launcher"));
         Files.writeString(home.resolve("usage.txt"), "how to use it\n");
         Files.writeString(home.resolve("version"), "1.2.3\n");
         for (String jar : List.of("another.jar", "ch01-http-log.jar")) {
             Files.createFile(home.resolve("lib").resolve(jar));
         }
-        java = new ToolFolder(folder).jdk("a java", "25.0.5");
+        java = new ToolDirectory(folder).jdk("a java", "25.0.5");
     }
 
     @Test
@@ -90,7 +90,7 @@ final class DistributionLauncherTest {
 
     @Test
     void startsFromACacheThatItMadeOnce() throws Exception {
-        ToolFolder.java(
+        ToolDirectory.java(
                 java,
                 """
                 for word in "$@"; do
@@ -107,7 +107,7 @@ final class DistributionLauncherTest {
 
     @Test
     void saysWhatToDoWithoutAJava25() throws Exception {
-        Path old = new ToolFolder(folder).jdk("an old java", "21.0.9");
+        Path old = new ToolDirectory(folder).jdk("an old java", "21.0.9");
 
         Outcome outcome =
                 run(home.resolve("bin/proglog"), Map.of("JAVA_HOME", old.toString()), "up");
@@ -135,7 +135,7 @@ final class DistributionLauncherTest {
         environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
         String tools =
                 "sh cat cksum dirname getent grep head id ln mkdir mv readlink sed touch tr uname";
-        environment.put("PATH", new ToolFolder(folder).path(tools.split(" ")));
+        environment.put("PATH", new ToolDirectory(folder).path(tools.split(" ")));
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(arguments));
         return Outcome.of(folder, environment, command);

@@ -35,7 +35,7 @@ final class FetchedJdkTest {
 
     @BeforeEach
     void startAMirror() throws IOException, InterruptedException {
-        new ToolFolder(folder).jdk(NAME, "25.0.5");
+        new ToolDirectory(folder).jdk(NAME, "25.0.5");
         Path file = folder.resolve("jdk.tar.gz");
         Outcome.of(folder, Map.of(), List.of("tar", "-czf", file.toString(), NAME));
         archive = Files.readAllBytes(file);
@@ -120,7 +120,7 @@ final class FetchedJdkTest {
         String tools =
                 "sh cat curl cut dirname grep gzip mkdir mv readlink rm script sed sha256sum tar tr"
                         + " uname";
-        environment.put("PATH", new ToolFolder(folder).path(tools.split(" ")));
+        environment.put("PATH", new ToolDirectory(folder).path(tools.split(" ")));
         return Outcome.of(folder.resolve("tree"), environment, command);
     }
 

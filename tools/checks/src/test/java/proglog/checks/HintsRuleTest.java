@@ -42,7 +42,7 @@ final class HintsRuleTest {
             }
         }
 
-        assertThat(found).as("build these with proglog.ShellCommand").isEmpty();
+        assertThat(found).as("build these with proglog.text.ShellCommand").isEmpty();
     }
 
     @Test

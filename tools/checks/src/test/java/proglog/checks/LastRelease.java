@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import proglog.security.CertsCommand;
+import proglog.security.cli.CertsCommand;
 
 /// The files of the last release, in `root`. `.ci/full` names its commit.
 record LastRelease(Path root) {

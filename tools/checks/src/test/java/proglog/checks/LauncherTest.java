@@ -1,7 +1,7 @@
 package proglog.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static proglog.checks.ToolFolder.program;
+import static proglog.checks.ToolDirectory.program;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ final class LauncherTest {
         for (String file : List.of("launcher.sh", "launcher.flags", "usage.txt")) {
             Files.copy(real.resolve("tools/launcher", file), tree.resolve("tools/launcher", file));
         }
-        PageFolder.copy(ToolFolder.launcherClasses(), tree.resolve("target/launcher"));
+        PageDirectory.copy(ToolDirectory.launcherClasses(), tree.resolve("target/launcher"));
         Files.createFile(tree.resolve("target/launcher/up-to-date"));
         Files.copy(real.resolve("pom.xml"), tree.resolve("pom.xml"));
         Files.createDirectories(tree.resolve("ch03-storage/src/main/java"));
@@ -98,7 +98,7 @@ final class LauncherTest {
     @Tag("long")
     void compilesItselfAtItsFirstUseAndAfterAChange() throws IOException, InterruptedException {
         String sources = "tools/launcher/src/main/java";
-        PageFolder.copy(Repository.enclosing().root().resolve(sources), tree.resolve(sources));
+        PageDirectory.copy(Repository.enclosing().root().resolve(sources), tree.resolve(sources));
         Files.delete(tree.resolve("target/launcher/up-to-date"));
         assertThat(proglog(withJdk(), "version").printed()).endsWith("JDK 25.0.1\n");
 
@@ -132,7 +132,7 @@ final class LauncherTest {
 
     @Test
     void passesOnEvenArgumentsThatAreNoText() throws IOException, InterruptedException {
-        ToolFolder.java(jdk, "for last; do :; done; [ \"$last\" = \"$(printf 'a\\377\\n.')\" ]");
+        ToolDirectory.java(jdk, "for last; do :; done; [ \"$last\" = \"$(printf 'a\\377\\n.')\" ]");
         String typed = "./proglog run ch03 \"$(printf 'a\\377\\n.')\"";
 
         assertThat(Outcome.of(tree, withJdk(), List.of("sh", "-c", typed)).exitCode()).isZero();
@@ -140,7 +140,7 @@ final class LauncherTest {
 
     @Test
     void leavesTheProgramTheScriptsProcessAndInput() throws IOException, InterruptedException {
-        ToolFolder.java(jdk, "read -r script; [ $$ = $script ]");
+        ToolDirectory.java(jdk, "read -r script; [ $$ = $script ]");
         String typed = "exec ./proglog run ch03 <<END\n$$\nEND";
 
         assertThat(Outcome.of(tree, withJdk(), List.of("sh", "-c", typed)).exitCode()).isZero();
@@ -148,7 +148,7 @@ final class LauncherTest {
 
     @Test
     void keepsTheUsersOptionsForTheProgram() throws IOException, InterruptedException {
-        ToolFolder.java(jdk, "echo \"$JDK_JAVA_OPTIONS\"");
+        ToolDirectory.java(jdk, "echo \"$JDK_JAVA_OPTIONS\"");
         Map<String, String> environment = new HashMap<>(withJdk());
         environment.put("JDK_JAVA_OPTIONS", "-XX:+UseZGC"); // the launcher has another collector
 
@@ -264,7 +264,7 @@ final class LauncherTest {
                         "<-cp>",
                         "<%1$s/ch03-storage/target/classes:%1$s/ch03-storage/target/lib/*>"
                                 .formatted(tree),
-                        "<proglog.storage.Main>",
+                        "<proglog.storage.cli.Main>",
                         "<--data>",
                         "<a folder>",
                         "<*>");
@@ -273,7 +273,7 @@ final class LauncherTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void hasNativeMemoryInTwoPlacesUnlessToldOtherwise() throws IOException, InterruptedException {
-        ToolFolder.java(jdk, "echo \"places: $MALLOC_ARENA_MAX\"");
+        ToolDirectory.java(jdk, "echo \"places: $MALLOC_ARENA_MAX\"");
         Map<String, String> environment = new HashMap<>(withJdk());
 
         assertThat(proglog(environment, "run", "ch03").printed()).endsWith("places: 2\n");
@@ -309,7 +309,7 @@ final class LauncherTest {
     @CsvSource({"C,C.UTF-8", "POSIX,C.UTF-8", "'',C.UTF-8", "fa_IR.UTF-8,fa_IR.UTF-8"})
     void letsJavaReadEveryFileName(String language, String given)
             throws IOException, InterruptedException {
-        ToolFolder.java(jdk, "echo \"language: $LC_ALL\"");
+        ToolDirectory.java(jdk, "echo \"language: $LC_ALL\"");
         Map<String, String> environment = new HashMap<>(withJdk());
         environment.putAll(Map.of("LC_ALL", language, "LC_CTYPE", "", "LANG", ""));
 
@@ -328,7 +328,7 @@ final class LauncherTest {
     @Test
     void asksOneProgramForACallAndItsHelp() throws IOException, InterruptedException {
         assertThat(proglog(withJdk(), "produce", "--help").printed())
-                .endsWith("<proglog.security.SecureLogClient>\n<produce>\n<--help>\n");
+                .endsWith("<proglog.security.cli.SecureLogClient>\n<produce>\n<--help>\n");
 
         Path built = Files.createDirectories(tree.resolve("ch10-deploy/target")).resolve("built");
         Files.createFile(built);
@@ -355,10 +355,10 @@ final class LauncherTest {
     @ValueSource(
             strings = {
                 "ch03-storage/src/main/java",
-                "ch03-storage/src/main/support",
-                "ch03-storage/src/main/hardening",
-                "ch03-storage/src/main/cli",
-                "ch01-http-log/src/main/support",
+                "ch03-storage/src/main/java",
+                "ch03-storage/src/main/java",
+                "ch03-storage/src/main/java/proglog/storage/cli",
+                "ch01-http-log/src/main/java",
                 "ch08-consensus/engines/jraft/src/main/java"
             })
     void buildsOnlyWhatIsMissingOrStale(String sources) throws IOException, InterruptedException {
@@ -445,7 +445,7 @@ final class LauncherTest {
     void givesTheNodeThatMakesTheCacheAnAcl() throws IOException, InterruptedException {
         Path target = Files.createDirectories(tree.resolve("ch10-deploy/target"));
         Files.createFile(target.resolve("ch10-deploy-1.jar"));
-        ToolFolder.java(jdk, "echo \"$PROGLOG_ACL\"");
+        ToolDirectory.java(jdk, "echo \"$PROGLOG_ACL\"");
 
         proglog(Map.of("PROGLOG_JDKS", jdk.toString(), "CI", ""), "up");
 
@@ -514,7 +514,7 @@ final class LauncherTest {
         Map<String, String> environment = new HashMap<>(withJdk());
         environment.put("PATH", pathWithoutJava());
         environment.put("SHELL", "/bin/sh");
-        String script = ToolFolder.onPath("script").toString();
+        String script = ToolDirectory.onPath("script").toString();
 
         Outcome outcome =
                 Outcome.of(tree, environment, List.of(script, "-qec", "./proglog up", "/dev/null"));
@@ -550,11 +550,11 @@ final class LauncherTest {
 
     // The tools of the script and nothing else.
     private String pathWithoutJava() throws IOException {
-        return new ToolFolder(folder)
+        return new ToolDirectory(folder)
                 .path("sh cat git grep mkdir readlink sed touch tr".split(" "));
     }
 
     private Path jdk(String name, String version) throws IOException {
-        return new ToolFolder(folder).jdk(name, version);
+        return new ToolDirectory(folder).jdk(name, version);
     }
 }

@@ -295,7 +295,7 @@ record Layers(String root) {
                         "proglog.v1",
                         "proglog.cluster.v1",
                         "proglog.logs.v1",
-                        "proglog.named.v1",
+                        "proglog.topics.v1",
                         "proglog.agent.v1",
                         "proglog.console.v1")
                 .should(new BeInANullMarkedPackage());

@@ -28,7 +28,7 @@ final class ManualCommandsTest {
 
     @BeforeAll
     static void makeWhatThePagesShare() throws IOException, InterruptedException {
-        PageFolder.prepare(shared, "./proglog up 1");
+        PageDirectory.prepare(shared, "./proglog up 1");
     }
 
     @TestFactory
@@ -42,7 +42,7 @@ final class ManualCommandsTest {
                         .filter(page -> repository.name(page.path()).contains(chosen))
                         .toList();
         assertThat(pages).isNotEmpty();
-        Iterator<Integer> ports = Stream.generate(PageFolder::freePorts).iterator();
+        Iterator<Integer> ports = Stream.generate(PageDirectory::freePorts).iterator();
         return pages.stream()
                 .map(page -> {
                     String name = repository.name(page.path());
@@ -55,8 +55,8 @@ final class ManualCommandsTest {
 
     static void run(MarkdownFile page, Path prepared, Path folder, int firstPort)
             throws IOException, InterruptedException {
-        PageFolder.mirror(Repository.enclosing().root(), folder);
-        PageFolder.share(prepared, SHARED, folder);
+        PageDirectory.mirror(Repository.enclosing().root(), folder);
+        PageDirectory.share(prepared, SHARED, folder);
 
         assertThat(PageRun.difference(page, Shell.BASH, _ -> true, _ -> {}, folder, firstPort))
                 .isEmpty();

@@ -44,7 +44,7 @@ final class PageCommandsTest {
     // model answers, and a check of the last chapter compiles them.
     @BeforeAll
     static void makeWhatThePagesShare() throws IOException, InterruptedException {
-        PageFolder.prepare(
+        PageDirectory.prepare(
                 shared,
                 "(./learn new && ./learn solution all --take && ./learn check 10b) &"
                         + " ./proglog up 1 && wait $!");
@@ -70,7 +70,7 @@ final class PageCommandsTest {
                         .filter(page -> Step.of(page).stream().anyMatch(isRun))
                         .toList();
         List<Shell> shells = Shell.chosen();
-        Iterator<Integer> ports = Stream.generate(PageFolder::freePorts).iterator();
+        Iterator<Integer> ports = Stream.generate(PageDirectory::freePorts).iterator();
         List<DynamicTest> tests = new ArrayList<>();
         for (Shell shell : shells) {
             for (MarkdownFile page : pages) {
@@ -99,8 +99,8 @@ final class PageCommandsTest {
             Path folder,
             int firstPort)
             throws IOException, InterruptedException {
-        PageFolder.mirror(repository.root(), folder);
-        PageFolder.share(shared, SHARED, folder);
+        PageDirectory.mirror(repository.root(), folder);
+        PageDirectory.share(shared, SHARED, folder);
         // With the stored progress, a server has the layers of the full road.
         boolean isFull = page.lines().stream().anyMatch(line -> line.startsWith(FULL_ROAD));
         String copied = isFull ? "learner" : PROJECT;
@@ -108,7 +108,7 @@ final class PageCommandsTest {
         PageRun.Preparation solve =
                 step -> {
                     if (step.command().contains("./learn run ") && !isSolved.getAndSet(true)) {
-                        PageFolder.copy(shared.resolve(copied), folder.resolve(copied));
+                        PageDirectory.copy(shared.resolve(copied), folder.resolve(copied));
                     }
                 };
         String difference = PageRun.difference(page, shell, isRun, solve, folder, firstPort);

@@ -24,10 +24,10 @@ final class PageRun {
             Path folder,
             int firstPort)
             throws IOException, InterruptedException {
-        Map<String, Integer> ports = PageFolder.ports(firstPort);
+        Map<String, Integer> ports = PageDirectory.ports(firstPort);
         try (ShellSession session =
                 ShellSession.start(
-                        shell, folder, PageFolder.environment(page, folder, firstPort))) {
+                        shell, folder, PageDirectory.environment(page, folder, firstPort))) {
             for (Step said : Step.of(page).stream().filter(isRun).toList()) {
                 before.prepare(said);
                 Step step = said.onPorts(ports);
@@ -44,7 +44,7 @@ final class PageRun {
                 }
             }
         } finally {
-            PageFolder.endCluster(folder);
+            PageDirectory.endCluster(folder);
         }
         return "";
     }
@@ -52,7 +52,7 @@ final class PageRun {
     /// The same for all steps of a page that needs no preparation.
     static String difference(MarkdownFile page, Shell shell, Path folder)
             throws IOException, InterruptedException {
-        return difference(page, shell, _ -> true, _ -> {}, folder, PageFolder.freePorts());
+        return difference(page, shell, _ -> true, _ -> {}, folder, PageDirectory.freePorts());
     }
 
     /// Makes what a step needs, and its page does not show.

@@ -51,7 +51,7 @@ final class ProjectTest {
     @BeforeEach
     void copyIt() throws IOException {
         home = parent.resolve("a reader's folder");
-        PageFolder.copy(fresh, home);
+        PageDirectory.copy(fresh, home);
     }
 
     @Test
@@ -206,7 +206,7 @@ final class ProjectTest {
     @Test
     void aBreakpointInTheReadersCodeIsHit() throws Exception {
         learn("solution", "1a", "--take");
-        int port = PageFolder.freePorts();
+        int port = PageDirectory.freePorts();
         ProcessBuilder builder =
                 new ProcessBuilder(ROOT.resolve("learn").toString(), "check", "1a", "--debug")
                         .redirectErrorStream(true)

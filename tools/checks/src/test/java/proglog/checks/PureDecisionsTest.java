@@ -36,7 +36,9 @@ final class PureDecisionsTest {
                             + "|.*\\.(random|shuffle|wait|parallel\\w*|synchronized\\w*)\\().*");
 
     private final Path directory =
-            Repository.enclosing().root().resolve("broker/topics/src/main/decisions/proglog/named");
+            Repository.enclosing()
+                    .root()
+                    .resolve("broker/topics/src/main/java/proglog/topics/decisions");
 
     private List<Path> sources() throws IOException {
         try (Stream<Path> files = Files.list(directory)) {

@@ -25,7 +25,7 @@ final class ReadmeCommandsTest {
             throws IOException, InterruptedException {
         Path root = Repository.enclosing().root();
         MarkdownFile readme = MarkdownFile.read(root.resolve("README.md"));
-        PageFolder.mirror(root, scratch);
+        PageDirectory.mirror(root, scratch);
 
         assertThat(Step.of(readme)).isNotEmpty();
         assertThat(PageRun.difference(readme, shell, scratch)).isEmpty();

@@ -39,8 +39,8 @@ final class SubjectsTest {
                             "ch08-consensus/engines/jraft/README.md",
                             Set.of()),
                     new Subjects(
-                            "ch10-deploy/src/main/cli",
-                            "ch10-deploy/src/main/cli/README.md",
+                            "ch10-deploy/src/main/java/proglog/cli",
+                            "ch10-deploy/src/main/java/proglog/cli/package-info.java",
                             Set.of("NodeLauncher -> Main"))); // a node is a process of the same
     // program
 
@@ -50,7 +50,7 @@ final class SubjectsTest {
     private static final Pattern PACKAGE = Pattern.compile("package ([\\w.]+);");
     private static final Pattern OLD_WORD =
             Pattern.compile(
-                    "(?i:named\\s+log|answer)|\\b(?:LogState|LogInfo|Partition)>? logs?\\b"
+                    "(?i:named\\s+log|answer)|\\b(?:PartitionEntry|LogInfo|Partition)>? logs?\\b"
                             + "|\\b(?:Copy|Replica)\\w*>? cop(?:y|ies)\\b|\\bcopy ->");
 
     private final Path root = Repository.enclosing().root();

@@ -66,7 +66,7 @@ final class WalkTest {
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("PROGLOG_LEARN", folder.resolve("reader").toString());
         environment.put("PROGLOG_CLUSTER_DIR", folder.resolve("cluster").toString());
-        environment.put("PROGLOG_PORT", String.valueOf(PageFolder.freePorts()));
+        environment.put("PROGLOG_PORT", String.valueOf(PageDirectory.freePorts()));
     }
 
     @AfterEach
@@ -123,7 +123,7 @@ final class WalkTest {
                         "atomix-raft",
                         "resolver",
                         "volumes")) {
-            PageFolder.copy(folder.resolve("reader"), folder.resolve(stage));
+            PageDirectory.copy(folder.resolve("reader"), folder.resolve(stage));
             Map<String, String> own = new HashMap<>(environment);
             own.put("PROGLOG_LEARN", folder.resolve(stage).toString());
 

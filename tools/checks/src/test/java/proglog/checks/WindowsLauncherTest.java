@@ -89,7 +89,7 @@ final class WindowsLauncherTest {
         tree = folder.resolve("Zoë Müller/my code");
         Path root = Repository.enclosing().root();
         for (String file : "proglog.cmd learn.cmd pom.xml tools/launcher/src/main".split(" ", -1)) {
-            PageFolder.copy(root.resolve(file), tree.resolve(file));
+            PageDirectory.copy(root.resolve(file), tree.resolve(file));
         }
         for (String file : List.of("launcher.cmd", "launcher.flags", "jvm.flags", "usage.txt")) {
             Files.copy(root.resolve("tools/launcher", file), tree.resolve("tools/launcher", file));
@@ -192,11 +192,11 @@ final class WindowsLauncherTest {
     void runsFromAnArchive() throws Exception {
         Path home = tree.resolveSibling("unpacked");
         Path root = Repository.enclosing().root();
-        PageFolder.copy(
+        PageDirectory.copy(
                 root.resolve("ch10-deploy/packaging/downloads/proglog.cmd"),
                 home.resolve("bin/proglog.cmd"));
-        PageFolder.copy(ToolFolder.launcherClasses(), home.resolve("lib/launcher"));
-        PageFolder.copy(tree.resolve("ch10-deploy/target/lib"), home.resolve("lib"));
+        PageDirectory.copy(ToolDirectory.launcherClasses(), home.resolve("lib/launcher"));
+        PageDirectory.copy(tree.resolve("ch10-deploy/target/lib"), home.resolve("lib"));
         for (String file : List.of("lib/launcher.cmd", "lib/launcher.flags", "jvm.flags")) {
             Files.copy(
                     tree.resolve("tools/launcher", file.replace("lib/", "")), home.resolve(file));

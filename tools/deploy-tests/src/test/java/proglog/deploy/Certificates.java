@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import proglog.security.CertsCommand;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
+import proglog.security.cli.CertsCommand;
 
 /// Certificates for a cluster, made as an operator makes them: with `proglog certs`.
 record Certificates(Path directory) {

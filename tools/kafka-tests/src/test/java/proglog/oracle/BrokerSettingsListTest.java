@@ -18,7 +18,7 @@ final class BrokerSettingsListTest {
     private static List<String> rows() throws IOException {
         try (InputStream table =
                 BrokerSettingsListTest.class.getResourceAsStream(
-                        "/proglog/cli/broker-settings.txt")) {
+                        "/proglog/cli/dev/broker-settings.txt")) {
             return new String(table.readAllBytes(), UTF_8)
                     .lines()
                     .takeWhile(line -> !line.startsWith("# Not in Kafka"))

@@ -72,7 +72,7 @@ public record Checkout(Path root) {
                 && Math.max(newest("pom.xml"), newestOf(module, sources)) <= builtAt(module);
     }
 
-    // The chapters, their engines and the broker: any module may depend on these.
+    // The chapters, their engines, the simulator and the broker: any module may depend on these.
     private List<String> product() {
         List<String> modules = new ArrayList<>();
         for (String name : Text.names(root)) {
@@ -80,6 +80,7 @@ public record Checkout(Path root) {
                 modules.add(name);
             }
         }
+        modules.add("ch08-consensus/simulator");
         for (String parent : List.of("ch08-consensus/engines", "broker")) {
             for (String name : Text.names(root.resolve(parent))) {
                 modules.add(parent + "/" + name);

@@ -13,9 +13,9 @@ record Program(String name, String module, String mainClass) {
     private static final List<Program> ALL =
             List.of(
                     new Program("run ch01", "ch01-http-log", "proglog.http.Main"),
-                    new Program("run ch03", "ch03-storage", "proglog.storage.Main"),
-                    new Program("run ch04", "ch04-grpc", "proglog.grpc.Main"),
-                    new Program("run ch05", "ch05-security", "proglog.security.Main"),
+                    new Program("run ch03", "ch03-storage", "proglog.storage.cli.Main"),
+                    new Program("run ch04", "ch04-grpc", "proglog.grpc.cli.Main"),
+                    new Program("run ch05", "ch05-security", "proglog.security.cli.Main"),
                     new Program("run ch06", "ch06-observability", "proglog.observability.Main"),
                     new Program("run ch07", "ch07-discovery", "proglog.discovery.Main"),
                     new Program("run ch08", "ch08-consensus", "proglog.consensus.Main"),
@@ -36,10 +36,10 @@ record Program(String name, String module, String mainClass) {
                             "proglog.bench.partitions.PartitionsBench"),
                     new Program("bench dev", BENCHMARKS, "proglog.bench.compare.others.DevBench"),
                     new Program("bench jmh", BENCHMARKS, "org.openjdk.jmh.Main"),
-                    new Program("certs", "ch05-security", "proglog.security.CertsCommand"),
-                    new Program("client", "ch05-security", "proglog.security.SecureLogClient"),
-                    new Program("log", "ch03-storage", "proglog.storage.LogCommand"),
-                    new Program("simulate", "ch08-consensus", "proglog.raft.sim.Main"),
+                    new Program("certs", "ch05-security", "proglog.security.cli.CertsCommand"),
+                    new Program("client", "ch05-security", "proglog.security.cli.SecureLogClient"),
+                    new Program("log", "ch03-storage", "proglog.storage.cli.LogCommand"),
+                    new Program("simulate", "ch08-consensus/simulator", "proglog.raft.sim.Main"),
                     new Program("torture", "tools/torture", "proglog.torture.Main"),
                     new Program("docs", "tools/checks", "proglog.checks.RefreshReadmes"));
 

@@ -17,8 +17,8 @@ final class CommandsTest {
     @ParameterizedTest
     @CsvSource({
         "run ch01,proglog.http.Main",
-        "run ch04,proglog.grpc.Main",
-        "run ch05,proglog.security.Main",
+        "run ch04,proglog.grpc.cli.Main",
+        "run ch05,proglog.security.cli.Main",
         "run ch06,proglog.observability.Main",
         "run ch07,proglog.discovery.Main",
         "run ch08,proglog.consensus.Main",
@@ -26,7 +26,7 @@ final class CommandsTest {
         "example one-value,proglog.examples.onevalue.Main",
         "example graft,proglog.examples.graft.Main",
         "example kv,proglog.examples.kv.Main",
-        "certs,proglog.security.CertsCommand",
+        "certs,proglog.security.cli.CertsCommand",
         "produce,proglog.cli.Main produce",
         "consume,proglog.cli.Main consume",
         "bench storage,proglog.bench.storage.StorageBench",
@@ -48,6 +48,7 @@ final class CommandsTest {
         toy.build(
                 "ch01-http-log ch04-grpc ch05-security ch06-observability ch07-discovery ch08-consensus ch09-loadbalance"
                         .split(" "));
+        toy.build("ch08-consensus/simulator");
         toy.build("examples/one-value", "examples/graft", "examples/kv");
         toy.build("tools/benchmarks", "tools/torture");
 

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import proglog.OffsetRange;
 import proglog.agent.Backup;
-import proglog.cli.ProcessControl;
+import proglog.cli.node.ProcessControl;
 import proglog.loadbalance.Proglog;
 import proglog.torture.transactions.RestoredTransactions;
 import proglog.torture.transactions.TransactionLoad;
@@ -73,7 +73,7 @@ final class BackupClient {
             TortureNode node = cluster.voters().get(random.nextInt(cluster.voters().size()));
             Path file = cluster.restored().logFile().resolveSibling(number + ".backup");
             long acknowledged = context.next();
-            List<LogLedger.Expected> logs = context.ledger().expected();
+            List<PartitionLedger.Expected> logs = context.ledger().expected();
             Optional<RestoredTransactions> committed =
                     transactions.get().map(TransactionLoad::beforeBackup);
             pause = RETRY_MILLIS;
@@ -83,7 +83,7 @@ final class BackupClient {
                         file,
                         "backup %s of %s".formatted(number, node),
                         acknowledged,
-                        logs.stream().filter(LogLedger.Expected::exists).toList(),
+                        logs.stream().filter(PartitionLedger.Expected::exists).toList(),
                         committed);
                 pause = pauseMillis;
             }
@@ -141,7 +141,7 @@ final class BackupClient {
             Path file,
             String name,
             long acknowledged,
-            List<LogLedger.Expected> logs,
+            List<PartitionLedger.Expected> logs,
             Optional<RestoredTransactions> transactions)
             throws IOException, InterruptedException {
         TortureNode node = cluster.restored();
@@ -155,7 +155,7 @@ final class BackupClient {
                 String target = "proglog:///%s:%s".formatted(node.host(), node.port());
                 try (Proglog client = Proglog.connect(target, credentials)) {
                     failure =
-                            new RestoredLogs(client, context.figures(), context.patience())
+                            new RestoredPartitions(client, context.figures(), context.patience())
                                     .compare(logs);
                 }
             }

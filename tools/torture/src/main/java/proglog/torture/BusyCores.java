@@ -3,7 +3,7 @@ package proglog.torture;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import proglog.cli.ProcessControl;
+import proglog.cli.node.ProcessControl;
 
 /// Saturates the cores with processes that do nothing but loop. For one thread only.
 ///

@@ -14,7 +14,7 @@ final class ClientContext {
     private final NodeConnections connections;
     private final History history;
     private final ObservedRecords observed = new ObservedRecords();
-    private final LogLedger ledger = new LogLedger();
+    private final PartitionLedger ledger = new PartitionLedger();
     private final Sickness sickness;
     private final Patience patience;
     private final RunFigures figures = new RunFigures();
@@ -43,7 +43,7 @@ final class ClientContext {
         return observed;
     }
 
-    LogLedger ledger() {
+    PartitionLedger ledger() {
         return ledger;
     }
 

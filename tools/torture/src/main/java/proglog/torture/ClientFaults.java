@@ -31,7 +31,7 @@ import proglog.torture.progress.Patience;
 /// Faults of clients, while the nodes are well and no other fault runs. For many threads.
 record ClientFaults(
         TortureCluster cluster,
-        LogOperator operator,
+        PartitionOperator operator,
         ClientContext context,
         ViolationLog violations) {
 

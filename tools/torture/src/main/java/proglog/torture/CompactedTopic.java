@@ -35,7 +35,7 @@ import proglog.v1.ConsumeRequest;
 /// one thread only.
 record CompactedTopic(
         TortureCluster cluster,
-        LogOperator operator,
+        PartitionOperator operator,
         ClientContext context,
         ViolationLog violations) {
 
@@ -110,11 +110,11 @@ record CompactedTopic(
                                         "1500",
                                         "delete.retention.ms",
                                         String.valueOf(TOMBSTONES.toMillis())));
-        LogLedger.Life ledger = context.ledger().created(NAME);
+        PartitionLedger.Life ledger = context.ledger().created(NAME);
         clients.add("the compacted topic", () -> run(ledger, pauseMillis));
     }
 
-    private void run(LogLedger.Life ledger, long pauseMillis)
+    private void run(PartitionLedger.Life ledger, long pauseMillis)
             throws IOException, InterruptedException {
         Map<String, Object> settings = KafkaClients.settings(cluster, "root");
         settings.putAll(

@@ -16,16 +16,16 @@ final class FaultInjector {
     private final PartitionFaults partitions;
     private final MembershipFaults members;
     private final FileFaults files;
-    private final LogFaults logs;
+    private final ReplicaFaults logs;
     private final ClientFaults clients;
-    private final LogOperator operator;
+    private final PartitionOperator operator;
     private final ViolationLog violations;
 
     FaultInjector(
             TortureCluster cluster,
             ClusterObserver observer,
             RecoveryWatch recovery,
-            LogOperator operator,
+            PartitionOperator operator,
             ClientContext context,
             ViolationLog violations) {
         this.partitions = new PartitionFaults(cluster);
@@ -33,7 +33,7 @@ final class FaultInjector {
                 new MembershipFaults(
                         observer, recovery, context.sickness(), context.patience(), violations);
         this.files = new FileFaults(observer, context, violations);
-        this.logs = new LogFaults(cluster, operator, context, violations);
+        this.logs = new ReplicaFaults(cluster, operator, context, violations);
         this.clients = new ClientFaults(cluster, operator, context, violations);
         this.operator = operator;
         this.violations = violations;

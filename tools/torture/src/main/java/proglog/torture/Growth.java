@@ -17,7 +17,7 @@ record Growth(
         TortureCluster cluster,
         ClusterObserver observer,
         RecoveryWatch recovery,
-        LogOperator operator,
+        PartitionOperator operator,
         ClientContext context,
         ViolationLog violations) {
 
@@ -163,7 +163,7 @@ record Growth(
                 log ->
                         holders.stream()
                                         .filter(node ->
-                                                LogOperator.nodes(log).contains(node.name()))
+                                                PartitionOperator.nodes(log).contains(node.name()))
                                         .map(Growth::zone)
                                         .distinct()
                                         .count()
@@ -184,7 +184,8 @@ record Growth(
                 nodes.stream()
                         .mapToLong(node ->
                                 logs.stream()
-                                        .filter(log -> LogOperator.nodes(log).contains(node.name()))
+                                        .filter(log ->
+                                                PartitionOperator.nodes(log).contains(node.name()))
                                         .count())
                         .summaryStatistics();
         return counts.getMax() - counts.getMin();

@@ -69,7 +69,7 @@ final class IdlePartitions {
     }
 
     /// Creates the topic, appends to every second partition, and starts the clients.
-    void start(ClientThreads clients, LogOperator operator) throws InterruptedException {
+    void start(ClientThreads clients, PartitionOperator operator) throws InterruptedException {
         var _ = operator.create(TOPIC, count());
         var _ = appendToEach(all().stream().filter(partition -> partition % 2 == 1).toList());
         for (TortureNode node : cluster.voters()) {
@@ -123,7 +123,7 @@ final class IdlePartitions {
                 .collect(Collectors.toMap(one -> one, offset::applyAsLong));
     }
 
-    private void readEnds(LogOperator operator) throws InterruptedException {
+    private void readEnds(PartitionOperator operator) throws InterruptedException {
         Random random = new Random(settings.seed());
         while (context.pause(4 * PAUSE_MILLIS)) {
             int partition = ofThisTurn().get(random.nextInt(WRITTEN_AT_ONCE + 1));

@@ -56,9 +56,9 @@ final class KafkaClients {
 
     private final Map<String, Object> settings;
     private final Supplier<Route> routes; // of the producers, and of each member
-    private final List<LogLedger.Life> ledgers =
+    private final List<PartitionLedger.Life> ledgers =
             new ArrayList<>(); // filled before the clients start
-    private final LogOperator operator;
+    private final PartitionOperator operator;
     private final long seed;
     private final ClientContext context;
     private final ViolationLog violations;
@@ -71,7 +71,7 @@ final class KafkaClients {
     KafkaClients(
             TortureCluster cluster,
             Supplier<Route> routes,
-            LogOperator operator,
+            PartitionOperator operator,
             long seed,
             ClientContext context,
             ViolationLog violations)

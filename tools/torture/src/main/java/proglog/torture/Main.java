@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 import proglog.storage.PortableFiles;
 import proglog.torture.transactions.OtherClient;
 import tools.jackson.databind.SerializationFeature;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import proglog.cli.ProcessControl;
+import proglog.cli.node.ProcessControl;
 
 /// Starts nodes as processes of `proglog serve`. Immutable.
 ///

@@ -13,7 +13,7 @@ import proglog.grpc.LogReplacedException;
 import proglog.torture.progress.Patience;
 import proglog.torture.progress.Wait;
 
-/// Checks what clients see during the faults of [LogFaults] and [ClientFaults].
+/// Checks what clients see during the faults of [ReplicaFaults] and [ClientFaults].
 final class OperatorChecks {
 
     private static final Duration RETRY = Duration.ofMillis(10);

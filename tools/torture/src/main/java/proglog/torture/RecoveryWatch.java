@@ -50,7 +50,7 @@ final class RecoveryWatch {
     }
 
     /// Creates the topic.
-    void start(LogOperator operator) throws IOException, InterruptedException {
+    void start(PartitionOperator operator) throws IOException, InterruptedException {
         var _ = operator.create(TOPIC, goal.partitions());
         tls = Optional.of(KafkaSocket.tls(KafkaClients.settings(cluster, "root")));
     }

@@ -58,7 +58,7 @@ final class SyncedReplicaWatch {
     private boolean hasLostSyncedReplica(LogInfo before, LogInfo now) {
         return before.getCopiesList().stream()
                 .filter(copy -> isSynced(copy) && !isSick.test(copy.getNode()))
-                .anyMatch(copy -> !LogOperator.nodes(now).contains(copy.getNode()));
+                .anyMatch(copy -> !PartitionOperator.nodes(now).contains(copy.getNode()));
     }
 
     // The replicas that may have been in sync for the leader.

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import proglog.security.CertsCommand;
+import proglog.security.cli.CertsCommand;
 
 /// The nodes with their network and disks. For many threads, once it is prepared.
 final class TortureCluster implements AutoCloseable {

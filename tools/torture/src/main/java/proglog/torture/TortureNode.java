@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import proglog.cli.ProcessControl;
+import proglog.cli.node.ProcessControl;
 import proglog.torture.progress.Patience;
 
 /// A node with its address, disk and process. For many threads: two faults may hit it at once.

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import proglog.Deadline;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 import proglog.loadbalance.Proglog;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
@@ -33,7 +33,7 @@ final class TortureRun {
     private final Proglog library;
     private final ChannelCredentials credentials;
     private final RecoveryWatch recovery;
-    private final NamedLogClients named;
+    private final PartitionClients named;
     private final FaultInjector injector;
     private final Growth growth;
     private final ProbeWatch probes;
@@ -56,13 +56,13 @@ final class TortureRun {
         this.observer = new ClusterObserver(cluster, context, violations);
         this.library = library;
         this.credentials = credentials;
-        LogOperator operator =
-                new LogOperator(
+        PartitionOperator operator =
+                new PartitionOperator(
                         cluster, credentials, library, context.history(), context.patience());
         this.recovery =
                 new RecoveryWatch(settings, cluster, observer, context.history(), violations);
         this.named =
-                new NamedLogClients(settings, cluster, operator, recovery, context, violations);
+                new PartitionClients(settings, cluster, operator, recovery, context, violations);
         this.injector =
                 new FaultInjector(cluster, observer, recovery, operator, context, violations);
         this.growth = new Growth(cluster, observer, recovery, operator, context, violations);

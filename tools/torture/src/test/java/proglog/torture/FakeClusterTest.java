@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 
 /// A complete run with nodes that do not replicate: the checker finds the violations.
 final class FakeClusterTest {

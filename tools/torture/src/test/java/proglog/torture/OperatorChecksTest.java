@@ -104,10 +104,12 @@ final class OperatorChecksTest {
                         .addAllCopies(List.of(voter, voter, voter))
                         .build();
 
-        assertThat(LogOperator.isWhole(whole)).isTrue();
-        assertThat(LogOperator.isWhole(whole.toBuilder().addCopies(joining).build())).isFalse();
-        assertThat(LogOperator.isWhole(whole.toBuilder().setCopies(0, joining).build())).isFalse();
-        assertThat(LogOperator.isWhole(whole.toBuilder().clearLeader().build())).isFalse();
+        assertThat(PartitionOperator.isWhole(whole)).isTrue();
+        assertThat(PartitionOperator.isWhole(whole.toBuilder().addCopies(joining).build()))
+                .isFalse();
+        assertThat(PartitionOperator.isWhole(whole.toBuilder().setCopies(0, joining).build()))
+                .isFalse();
+        assertThat(PartitionOperator.isWhole(whole.toBuilder().clearLeader().build())).isFalse();
     }
 
     private static Callable<List<String>> failing(Exception cause) {

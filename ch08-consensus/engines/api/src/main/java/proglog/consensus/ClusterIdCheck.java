@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.VisibleText;
+import proglog.text.VisibleText;
 
 /// Rejects all calls from nodes of other clusters. Thread-safe.
 final class ClusterIdCheck implements ServerInterceptor {

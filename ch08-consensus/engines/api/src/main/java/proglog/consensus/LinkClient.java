@@ -14,8 +14,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.BackgroundFailures;
 import proglog.HostPort;
+import proglog.background.BackgroundFailures;
 import proglog.security.MutualTls;
 
 /// Opens the link to one other node, and opens it again after it has ended. Thread-safe.

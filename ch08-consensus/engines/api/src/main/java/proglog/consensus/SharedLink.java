@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import proglog.BackgroundFailures;
+import proglog.background.BackgroundFailures;
 
 /// One end of the socket that the [PeerLink]s of all groups share. Thread-safe; only one thread
 /// reads.

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
-import proglog.BackgroundFailures;
+import proglog.background.BackgroundFailures;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
 

@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import proglog.security.CertsCommand;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
+import proglog.security.cli.CertsCommand;
 
 /// The certificates that `proglog certs` makes, in a folder of their own. Immutable.
 public record TestCertificates(Path folder) {

@@ -22,7 +22,7 @@ import proglog.FreePorts;
 import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
-import proglog.security.CertsCommand;
+import proglog.security.cli.CertsCommand;
 
 /// Real nodes in one JVM: Raft over mutual TLS, and files.
 @Tag("cluster")

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.FreePorts;
-import proglog.security.CertsCommand;
+import proglog.security.cli.CertsCommand;
 
 /// Real nodes in one JVM: Raft over mutual TLS, files, HTTP.
 @Tag("cluster")

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.discovery.AtomixMembership;
 import proglog.discovery.Member;
 import proglog.discovery.MembershipConfig;
-import proglog.security.CertsCommand;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
+import proglog.security.cli.CertsCommand;
 
 /// Three nodes that find each other by gossip, over mutual TLS.
 @Tag("cluster")

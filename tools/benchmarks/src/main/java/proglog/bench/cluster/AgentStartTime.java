@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import proglog.bench.BenchAccessList;
+import proglog.bench.BenchAcl;
 import proglog.bench.BenchProcess;
 import proglog.bench.Figure;
 import proglog.bench.Measurement;
@@ -32,7 +32,7 @@ record AgentStartTime() implements Measurement {
     public List<Figure> run(Scratch scratch, Scale scale) throws IOException, InterruptedException {
         Path directory = Files.createDirectories(scratch.next());
         LoopbackTls.create(directory.resolve("certs")).close();
-        BenchAccessList.writeForRoot(directory);
+        BenchAcl.writeForRoot(directory);
         List<String> cache = cache(directory);
         List<Double> cached = new ArrayList<>();
         List<Double> plain = new ArrayList<>();

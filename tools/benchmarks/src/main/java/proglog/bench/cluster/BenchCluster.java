@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import proglog.bench.Await;
-import proglog.bench.BenchAccessList;
+import proglog.bench.BenchAcl;
 import proglog.bench.BenchProcess;
 import proglog.bench.Figure;
 import proglog.bench.Ports;
@@ -44,7 +44,7 @@ public final class BenchCluster implements AutoCloseable {
     public static BenchCluster start(
             Path directory, List<String> flags, Class<?> main, List<String> options)
             throws IOException, InterruptedException {
-        BenchAccessList.writeForRoot(Files.createDirectories(directory));
+        BenchAcl.writeForRoot(Files.createDirectories(directory));
         String classPath = System.getProperty("java.class.path");
         return start(
                 directory,

@@ -83,7 +83,7 @@ public final class ClusterBench extends Bench {
         all.put("start", AgentStartTime::new);
         all.put("catch-up", () -> FollowerCatchUp.afterPause(clusters, recordings));
         all.put("long-log", () -> new LongLog(clusters, recordings));
-        all.put("logs", () -> new NamedLogLoads(checkout));
+        all.put("logs", () -> new PartitionLoads(checkout));
         all.put("partitions", ManyPartitions::new);
         all.put("compaction", () -> CompactionLoads::run);
         return all;

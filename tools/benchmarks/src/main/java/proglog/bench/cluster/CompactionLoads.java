@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import proglog.Bytes;
 import proglog.Deadline;
 import proglog.bench.Await;
-import proglog.bench.BenchAccessList;
+import proglog.bench.BenchAcl;
 import proglog.bench.Figure;
 import proglog.bench.RawFiles;
 import proglog.bench.Samples;
@@ -59,7 +59,7 @@ record CompactionLoads(AgentCluster cluster, Path directory) {
 
     static List<Figure> run(Scratch scratch, Scale scale) throws IOException, InterruptedException {
         Path directory = Files.createDirectories(scratch.next());
-        BenchAccessList.writeForRoot(directory, List.of("updates", "warm", "small", "large"));
+        BenchAcl.writeForRoot(directory, List.of("updates", "warm", "small", "large"));
         try (AgentCluster cluster =
                 AgentCluster.start(directory, AgentCluster.ownClassPath(), List.of("-Xmx512m"))) {
             CompactionLoads loads = new CompactionLoads(cluster, directory);

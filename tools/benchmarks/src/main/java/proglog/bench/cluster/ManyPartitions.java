@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import proglog.Bytes;
-import proglog.bench.BenchAccessList;
+import proglog.bench.BenchAcl;
 import proglog.bench.Figure;
 import proglog.bench.Measurement;
 import proglog.bench.ProcessorTime;
@@ -38,7 +38,7 @@ final class ManyPartitions implements Measurement {
     public List<Figure> run(Scratch scratch, Scale scale) throws IOException, InterruptedException {
         Path directory = Files.createDirectories(scratch.next());
         List<String> topics = IntStream.range(0, TOPICS).mapToObj(i -> "topic-" + i).toList();
-        BenchAccessList.writeForRoot(directory, topics);
+        BenchAcl.writeForRoot(directory, topics);
         try (AgentCluster cluster =
                 AgentCluster.start(directory, AgentCluster.ownClassPath(), List.of("-Xmx512m"))) {
             List<Figure> figures = new ArrayList<>();

@@ -22,7 +22,7 @@ import proglog.bench.ResultsTable;
 import proglog.bench.Scale;
 import proglog.bench.compare.events.Profiler;
 import proglog.bench.compare.others.OtherSystems;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 
 /// Measures three nodes of ours against three of Kafka, and prints a report as JSON.
 @Command(
@@ -135,7 +135,7 @@ public final class CompareBench implements Callable<Integer> {
             paramLabel = "SECONDS",
             description =
                     "After each workload, keep each system under it for this long, and print the"
-                        + " process ids of its nodes (default: 3 with --profiler, else 0).")
+                            + " process ids of its nodes (default: 3 with --profiler, else 0).")
     private Optional<Integer> hold = Optional.empty();
 
     @Option(

@@ -24,7 +24,7 @@ import proglog.bench.compare.others.OtherSystems;
 import proglog.bench.compare.others.ServerPrograms;
 import proglog.bench.compare.others.SystemInfo;
 import proglog.bench.rpc.LoopbackTls;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 import proglog.security.TlsFiles;
 
 /// Runs a comparison: starts all systems, warms them up, measures each load, and stops them.

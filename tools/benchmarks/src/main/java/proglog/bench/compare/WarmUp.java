@@ -13,7 +13,7 @@ import proglog.bench.Numbers;
 import proglog.bench.Scale;
 import proglog.bench.compare.ComparedLoad.Question;
 import proglog.bench.compare.others.ComparedSystem;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 
 /// Runs the loads on each system until its rate is steady. For one thread only.
 ///

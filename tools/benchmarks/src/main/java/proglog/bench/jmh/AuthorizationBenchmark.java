@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
-import proglog.bench.BenchAccessList;
+import proglog.bench.BenchAcl;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.CasbinAuthorizer;
@@ -44,7 +44,7 @@ public class AuthorizationBenchmark {
     @Setup
     public void open() throws IOException {
         directory = Files.createTempDirectory("proglog-bench-");
-        authorizer = BenchAccessList.open(directory, rules);
+        authorizer = BenchAcl.open(directory, rules);
         last = new Subject("subject-" + (rules - 1));
     }
 

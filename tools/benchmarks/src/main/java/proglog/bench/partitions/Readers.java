@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import proglog.bench.RawFiles;
 import proglog.bench.cluster.ServeCommand;
 import proglog.bench.compare.others.ThreeBrokers;
-import proglog.cli.ProcessControl;
+import proglog.cli.node.ProcessControl;
 import proglog.security.TlsFiles;
 
 /// Times the commands that read the wide topic from Proglog's nodes, from the start of a process

@@ -7,9 +7,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import picocli.CommandLine;
-import proglog.security.CertsCommand;
 import proglog.security.MutualTls;
 import proglog.security.TlsFiles;
+import proglog.security.cli.CertsCommand;
 
 /// Credentials for mutual TLS between a client and a server on this machine.
 public record LoopbackTls(MutualTls serverFiles, MutualTls clientFiles) implements AutoCloseable {

@@ -21,7 +21,7 @@ import picocli.CommandLine;
 import proglog.bench.Figure;
 import proglog.bench.Scale;
 import proglog.bench.Scratch;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 import proglog.loadbalance.Main;
 
 @Tag("cluster")

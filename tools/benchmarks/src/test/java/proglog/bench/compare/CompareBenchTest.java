@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import proglog.bench.Scale;
 import proglog.bench.compare.others.OtherSystems;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 
 class CompareBenchTest {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import proglog.bench.compare.WarmUp.Outcome;
 import proglog.bench.compare.others.ComparedSystem;
 import proglog.bench.compare.others.SystemInfo;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 
 class WarmUpTest {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.bench.BenchReport;
 import proglog.bench.Figure;
 import proglog.bench.Scale;
-import proglog.grpc.StatusLine;
+import proglog.grpc.cli.StatusLine;
 
 /// The whole bench in very little time: that every figure is there, not how fast anything is.
 class RpcBenchRunTest {

@@ -10,8 +10,8 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
-import proglog.security.CertsCommand;
 import proglog.security.TlsFiles;
+import proglog.security.cli.CertsCommand;
 
 /// The certificates and the ACL files of the nodes, in a directory as a node expects them.
 record Credentials(Path directory) {

@@ -9,10 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import proglog.BackgroundFailures;
 import proglog.CommitLogException;
 import proglog.LogUnavailableException;
 import proglog.OutcomeUnknownException;
+import proglog.background.BackgroundFailures;
 
 /// The futures of all pending requests. Each one times out, and the commands that wait for their
 /// commit are bounded in number and size. Thread-safe.

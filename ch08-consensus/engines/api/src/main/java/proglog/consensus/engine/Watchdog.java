@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.BackgroundFailures;
+import proglog.background.BackgroundFailures;
 import proglog.consensus.ConsensusStats;
 
 /// Keeps a node from staying alive but stalled. Thread-safe.

@@ -18,6 +18,11 @@ import proglog.consensus.Measure;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.StateMachine;
 import proglog.consensus.engine.Watchdog;
+import proglog.consensus.jraft.log.RaftLogSettings;
+import proglog.consensus.jraft.rpc.GroupResources;
+import proglog.consensus.jraft.snapshots.SnapshotDirectory;
+import proglog.consensus.jraft.snapshots.SnapshotFiles;
+import proglog.consensus.jraft.threads.Quiescence;
 import proglog.storage.ExpiryClock;
 
 /// The default engine: SOFAJRaft over our own log, vote store, snapshots and network. Thread-safe.
@@ -158,7 +163,7 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
     }
 
     @Override
-    Quiescence quiescence() {
+    public Quiescence quiescence() {
         return raft.quiescence();
     }
 

@@ -13,6 +13,9 @@ import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Engine;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.StoredEntry;
+import proglog.consensus.jraft.log.Quota;
+import proglog.consensus.jraft.log.RaftEntry;
+import proglog.consensus.jraft.rpc.GroupResources;
 import proglog.storage.ExpiryClock;
 
 /// The further Raft groups of a node, of which there may be thousands. Thread-safe.
@@ -21,7 +24,7 @@ import proglog.storage.ExpiryClock;
 /// little while they are idle, they send heartbeats ten times less often, and would wait ten times
 /// as long for a dead leader or a lost majority. Their owner watches the other nodes once for all
 /// of them, and calls [#standForElection] and [#checkQuorum]. It may also stop all timers of an
-/// idle group: see [Quiescence].
+/// idle group: see `Quiescence`.
 public final class JRaftGroups {
 
     private final GroupResources resources;

@@ -1,34 +1,38 @@
-/// The default engine. SOFAJRaft runs Raft's protocol, and this package gives it storage, a network
-/// and threads. Start with [JRaftConsensus]; a [JRaftNode] is one member of one Raft group.
+/// The default engine. SOFAJRaft runs Raft's protocol, and this module gives it a `log`,
+/// `snapshots`, a network (`rpc`) and `threads`. Start with [JRaftConsensus], which assembles one
+/// member of one Raft group. None of the packages below uses this one.
 ///
-/// **Log.** [RaftLog] keeps entries in chapter 3's log, and JRaft writes it through
-/// [SegmentedLogStorage]. Records are stored only there. An [EntryHeader] has the entry's first
-/// offset, so [EntrySearch] finds a record, and [CommittedPrefix] says how far readers may go.
-/// [JRaftStateMachine] applies committed entries.
+/// **Many groups.** The cluster's own group keeps JRaft's threads. [JRaftGroups] starts the groups
+/// of partitions, which have no threads of their own, and [LogCleaning] lets their owner compact
+/// and trim them.
 ///
-/// **Snapshots.** [StateSnapshots] writes the state and hard links to the segments, so a snapshot
-/// copies no record. It releases entries for [Retention] to delete. A follower that needs released
-/// entries fetches the files, and [StagedLog] checks them before they replace its log.
+/// **A member.** [JRaftNode] opens, runs and closes it. [JRaftStateMachine] applies committed
+/// entries, and [StateSnapshots] saves and loads the result. [NodeGuard] shows the member to the
+/// process's watchdog, which isolates a stalled member and finally fails it ([NodeFailure]). A
+/// member rejects all requests until it has started, and it can fail without any of JRaft's locks
+/// and threads.
 ///
-/// **Transport.** [PeerRpcClient] calls [PeerRpcServer]. Entries use a link, which is one TLS
-/// socket for all groups. Heartbeats, votes and snapshots use gRPC, and so never wait behind
-/// entries.
+/// **Storage.** JRaft writes the Raft log through [SegmentedLogStorage]. [StableStore] has the term
+/// and the vote, and [SnapshotDownload] fetches the snapshot of a leader. An entry or a vote is
+/// synced before JRaft learns that it is stored. A failed snapshot does not end the node.
 ///
-/// **Membership.** [ConfigurationChanges] adds or removes one voter at a time. JRaft knows only
-/// addresses, so [NodeDirectory] replicates the names.
+/// **Membership.** [ConfigurationChanges] changes the voters and transfers leadership, and
+/// [EarlyElection] begins an election before the timeout. Only the leader changes the voters, one
+/// at a time, and its wait for a new voter ends when that node stalls ([CatchUpWatch]). JRaft knows
+/// only addresses, so [NodeDirectory] replicates the names.
 ///
-/// **Many groups.** The cluster's own group keeps JRaft's threads. The groups of partitions,
-/// [JRaftGroups], have no threads of their own: [PooledQueue] runs JRaft's queues on [Workers], and
-/// [ControlStreams] merges their heartbeats. A worker writes to a link after its queued tasks, so
-/// the entries of many groups share a write. A group that blocks keeps its thread, and another
-/// thread takes over. [Quiescence] stops the timers and heartbeats of an idle group.
+/// **Expiry.** [Expiry] brings about the snapshots and the new segments that retention needs, and
+/// has a diagram of the steps. [SnapshotScheduler] makes JRaft release entries, and [ReservedSpace]
+/// keeps room for a snapshot. So a log returns to its limits even if nothing is appended, or the
+/// disk is full.
 ///
-/// **Watchdog.** [NodeGuard] exposes a group to the process's watchdog, which isolates a stalled
-/// member and finally fails it. [Conflicts] rejects a leader that would replace committed entries.
+/// **Backups.** [NodeFiles] backs up, restores and recovers a node's files. [LinkedSnapshots] takes
+/// a snapshot that JRaft does not know of, so a backup releases no entries. [Relocation] gives all
+/// nodes of a cluster new addresses, and [BlankFiles] are those of a member that has not started
+/// yet. These classes change the Raft log only while the node is stopped.
 ///
-/// Left out: groups share no sync. JRaft is not forked, but the source directory `internals`
-/// reaches into it. [PrivateMember] lists where, and that directory's README says what an upgrade
-/// would break.
+/// **What it leaves out.** Groups share no sync. JRaft is not forked, but the package `internals`
+/// reaches into it, and says what an upgrade would break.
 @NullMarked
 package proglog.consensus.jraft;
 

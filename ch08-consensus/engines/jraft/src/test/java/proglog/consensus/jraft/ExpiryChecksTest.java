@@ -1,10 +1,10 @@
 package proglog.consensus.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static proglog.consensus.jraft.RetainedLogs.appendEach;
-import static proglog.consensus.jraft.RetainedLogs.limitAge;
-import static proglog.consensus.jraft.RetainedLogs.limitSize;
-import static proglog.consensus.jraft.RetainedLogs.sealSegment;
+import static proglog.consensus.jraft.log.RetainedLogs.appendEach;
+import static proglog.consensus.jraft.log.RetainedLogs.limitAge;
+import static proglog.consensus.jraft.log.RetainedLogs.limitSize;
+import static proglog.consensus.jraft.log.RetainedLogs.sealSegment;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +16,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
+import proglog.consensus.jraft.log.Logs;
+import proglog.consensus.jraft.log.RaftLog;
+import proglog.consensus.jraft.log.RetainedLogs;
+import proglog.consensus.jraft.threads.Quiescence;
 
 /// When a log is checked, and what one check does.
 final class ExpiryChecksTest {

@@ -22,6 +22,8 @@ import proglog.consensus.Engine;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.TestCluster;
 import proglog.consensus.TestNode;
+import proglog.consensus.jraft.internals.LockedNode;
+import proglog.consensus.jraft.rpc.JRaftOptions;
 
 /// A group that is born with a leader. No election timer ends during a test.
 @Tag("cluster")

@@ -37,6 +37,12 @@ import proglog.consensus.ListMachine;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.TestCluster;
 import proglog.consensus.TestNode;
+import proglog.consensus.jraft.internals.LockedNode;
+import proglog.consensus.jraft.internals.PrivateMember;
+import proglog.consensus.jraft.rpc.ControlBatch;
+import proglog.consensus.jraft.rpc.GroupResources;
+import proglog.consensus.jraft.rpc.JRaftOptions;
+import proglog.consensus.jraft.threads.Quiescence;
 
 /// Several groups on three nodes. The node `a` leads them, and `c` has no control streams, as in an
 /// earlier version.

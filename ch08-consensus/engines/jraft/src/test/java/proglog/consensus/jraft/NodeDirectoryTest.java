@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.consensus.ClusterNode;
+import proglog.consensus.jraft.rpc.JRaftOptions;
 
 /// Every node knows the same names for Raft's addresses.
 final class NodeDirectoryTest {

@@ -18,6 +18,14 @@ import proglog.OffsetRange;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.engine.DirectoryOwner;
+import proglog.consensus.jraft.log.Logs;
+import proglog.consensus.jraft.log.RaftEntry;
+import proglog.consensus.jraft.log.RaftLog;
+import proglog.consensus.jraft.rpc.JRaftOptions;
+import proglog.consensus.jraft.snapshots.SavedSnapshot;
+import proglog.consensus.jraft.snapshots.SnapshotFiles;
+import proglog.consensus.jraft.snapshots.SnapshotLinks;
+import proglog.consensus.jraft.snapshots.SnapshotState;
 
 /// Backup, restore and recovery of a node's files.
 final class NodeFilesTest {

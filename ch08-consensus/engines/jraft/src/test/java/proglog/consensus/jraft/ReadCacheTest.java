@@ -9,6 +9,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.OffsetOutOfRangeException;
+import proglog.consensus.jraft.log.Logs;
+import proglog.consensus.jraft.log.RaftEntry;
+import proglog.consensus.jraft.log.RaftLog;
 
 /// An entry is read from the files only once.
 final class ReadCacheTest {

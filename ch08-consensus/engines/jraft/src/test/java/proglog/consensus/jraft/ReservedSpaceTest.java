@@ -2,7 +2,7 @@ package proglog.consensus.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static proglog.consensus.jraft.RetainedLogs.sealSegment;
+import static proglog.consensus.jraft.log.RetainedLogs.sealSegment;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +12,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
+import proglog.consensus.jraft.log.Logs;
+import proglog.consensus.jraft.log.RaftLog;
+import proglog.consensus.jraft.log.RetainedLogs;
 
 /// The reserve is freed in two steps, and only if that helps retention.
 final class ReservedSpaceTest {

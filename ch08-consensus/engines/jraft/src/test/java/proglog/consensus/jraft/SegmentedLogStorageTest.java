@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.consensus.jraft.log.Logs;
+import proglog.consensus.jraft.log.RaftLog;
 
 /// The behaviour that JRaft expects of a log.
 final class SegmentedLogStorageTest {

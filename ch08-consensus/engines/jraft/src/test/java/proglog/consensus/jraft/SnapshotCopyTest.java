@@ -37,6 +37,14 @@ import proglog.CommitLogException;
 import proglog.CorruptLogException;
 import proglog.Deadline;
 import proglog.OffsetRange;
+import proglog.consensus.jraft.log.Logs;
+import proglog.consensus.jraft.log.RaftLog;
+import proglog.consensus.jraft.log.RaftLogSettings;
+import proglog.consensus.jraft.log.StoreName;
+import proglog.consensus.jraft.snapshots.SnapshotCheck;
+import proglog.consensus.jraft.snapshots.SnapshotFiles;
+import proglog.consensus.jraft.snapshots.SnapshotLinks;
+import proglog.consensus.jraft.snapshots.SnapshotTransfer;
 import proglog.storage.SegmentedLogConfig;
 
 /// A copy of a snapshot is whole while the log goes on, and one that is not is refused.

@@ -26,6 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.consensus.jraft.rpc.FollowerProgress;
+import proglog.consensus.jraft.rpc.SnapshotOffer;
+import proglog.consensus.jraft.snapshots.DownloadProgress;
+import proglog.consensus.jraft.snapshots.SavedSnapshot;
+import proglog.consensus.jraft.snapshots.SnapshotLinks;
+import proglog.consensus.jraft.snapshots.SnapshotSource;
 
 /// A snapshot can be fetched while it is open, and afterwards while a download goes on.
 final class SnapshotSourceTest {

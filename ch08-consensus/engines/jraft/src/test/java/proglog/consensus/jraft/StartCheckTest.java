@@ -10,6 +10,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.CorruptLogException;
+import proglog.consensus.jraft.log.Logs;
+import proglog.consensus.jraft.log.RaftLog;
+import proglog.consensus.jraft.snapshots.SavedSnapshot;
+import proglog.consensus.jraft.snapshots.SnapshotState;
 
 /// A node starts only if it can read its last snapshot and the entries after it.
 final class StartCheckTest {

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import proglog.bench.ServerEndedException;
-import proglog.cli.ProcessControl;
+import proglog.cli.node.ProcessControl;
 
 /// A server process of another system, which is killed when this program exits. For one thread
 /// only.

@@ -1,0 +1,134 @@
+package proglog.kafka.admin;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import proglog.Deadline;
+import proglog.LogUnavailableException;
+import proglog.kafka.network.Brokers;
+import proglog.kafka.protocol.Caller;
+import proglog.kafka.protocol.KafkaErrors;
+import proglog.kafka.protocol.TopicIds;
+import proglog.topics.Topics;
+import proglog.topics.v1.PartitionEntry;
+import proglog.topics.v1.ReplicaEntry;
+
+/// Describes topics to the client of one request, as far as the node can vouch for them.
+///
+/// @param isCurrent whether a majority has confirmed the catalogue for this request
+/// @param isUsable whether the node may respond from its catalogue all the same
+record TopicView(Topics topics, Caller caller, boolean isCurrent, boolean isUsable) {
+
+    /// For so long a request waits for the first leaders of new partitions.
+    static final Duration FIRST_LEADER = Duration.ofSeconds(2);
+
+    private static final Duration REFRESH = Duration.ofMillis(500);
+    private static final Duration ELECTION = Duration.ofSeconds(5);
+    private static final Duration POLL_PERIOD = Duration.ofMillis(10);
+
+    static TopicView refresh(Topics topics, Caller caller) {
+        boolean isCurrent =
+                KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH))).isSuccess();
+        return new TopicView(topics, caller, isCurrent, isCurrent || topics.seemsCurrent());
+    }
+
+    /// The sorted names of all topics that the client may see.
+    List<String> names() {
+        if (!isUsable) { // a list has no field for an error
+            throw new LogUnavailableException(
+                    "this node cannot list the topics, because it is partitioned or lagging");
+        }
+        return topics.all().keySet().stream().filter(caller::sees).toList();
+    }
+
+    /// In Kafka a partition has a leader from its creation on. Some clients reject a whole response
+    /// for one partition without, even if that is of a topic which another client is creating.
+    void awaitFirstLeaders(List<String> wanted, Deadline deadline) {
+        long now = System.currentTimeMillis();
+        List<PartitionEntry> young =
+                wanted.stream()
+                        .flatMap(topic ->
+                                topics.partitions(topic).stream()
+                                        .filter(partition ->
+                                                Math.abs(now - partition.getCreatedMillis())
+                                                                < ELECTION.toMillis()
+                                                        && caller.sees(topic)))
+                        .toList();
+        var _ =
+                deadline.poll(
+                        POLL_PERIOD,
+                        () -> young.stream().allMatch(one -> topics.leader(one).isPresent()));
+    }
+
+    /// Describes the topic `name`. Only a current catalogue can say that there is no such topic.
+    MetadataResponseTopic describe(String name, Brokers brokers) {
+        var topic = new MetadataResponseTopic().setName(name);
+        ApiError error =
+                KafkaErrors.ofTopic(() -> {
+                    TopicsApi.requireName(name);
+                    List<PartitionEntry> partitions = topics.partitions(name);
+                    caller.requireToSee(name);
+                    fill(topic, partitions, Errors.UNKNOWN_TOPIC_OR_PARTITION, brokers);
+                });
+        return topic.setErrorCode(error.error().code());
+    }
+
+    /// Describes the topic with this id, and no later topic of its name.
+    MetadataResponseTopic describe(Uuid id, TopicIds ids, Brokers brokers) {
+        var topic = new MetadataResponseTopic().setName(null).setTopicId(id);
+        ApiError error =
+                KafkaErrors.ofTopic(() -> {
+                    List<PartitionEntry> partitions = ids.partitions(id);
+                    if (!partitions.isEmpty()) {
+                        caller.requireToSee(partitions.getFirst().getName());
+                    }
+                    fill(topic, partitions, Errors.UNKNOWN_TOPIC_ID, brokers);
+                });
+        return topic.setErrorCode(error.error().code());
+    }
+
+    private void fill(
+            MetadataResponseTopic topic,
+            List<PartitionEntry> partitions,
+            Errors ifMissing,
+            Brokers brokers) {
+        if (!isUsable || (!isCurrent && partitions.isEmpty())) {
+            throw Errors.LEADER_NOT_AVAILABLE.exception();
+        }
+        if (partitions.isEmpty()) {
+            throw ifMissing.exception();
+        }
+        topic.setName(partitions.getFirst().getName()).setTopicId(TopicIds.of(partitions));
+        for (PartitionEntry partition : partitions) {
+            topic.partitions()
+                    .add(describe(partition, brokers).setPartitionIndex(topic.partitions().size()));
+        }
+    }
+
+    private MetadataResponsePartition describe(PartitionEntry partition, Brokers brokers) {
+        List<String> replicas =
+                partition.getCopiesList().stream().map(ReplicaEntry::getNode).toList();
+        MetadataResponsePartition result =
+                new MetadataResponsePartition()
+                        .setReplicaNodes(replicas.stream().map(brokers::id).toList())
+                        .setIsrNodes(topics.inSync(partition).stream().map(brokers::id).toList())
+                        .setOfflineReplicas(
+                                replicas.stream()
+                                        .filter(node -> !brokers.isListed(node))
+                                        .map(brokers::id)
+                                        .toList());
+        Optional<Topics.Leader> leader = topics.leader(partition);
+        if (leader.isPresent() && brokers.isListed(leader.get().name())) {
+            return result.setLeaderId(brokers.id(leader.get().name()))
+                    .setLeaderEpoch((int) leader.get().term());
+        }
+        boolean lacksListener = leader.filter(one -> brokers.lacksListener(one.name())).isPresent();
+        Errors error = lacksListener ? Errors.LISTENER_NOT_FOUND : Errors.LEADER_NOT_AVAILABLE;
+        return result.setLeaderId(-1).setErrorCode(error.code());
+    }
+}

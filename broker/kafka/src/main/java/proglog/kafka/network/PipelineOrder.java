@@ -1,0 +1,89 @@
+package proglog.kafka.network;
+
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.errors.CorruptRecordException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
+import proglog.kafka.protocol.RequestedTopic;
+import proglog.topics.partition.FirstBatches;
+import proglog.topics.partition.Partition;
+import proglog.topics.partition.Stamp;
+
+/// Applies [FirstBatches] to the batches on one connection, which can fail before they reach their
+/// partition: when this node does not lead yet, for example. Not thread-safe.
+public final class PipelineOrder {
+
+    // The retriable errors for which the node is to blame.
+    private static final Set<Errors> OURS =
+            EnumSet.of(
+                    Errors.NOT_LEADER_OR_FOLLOWER,
+                    Errors.REQUEST_TIMED_OUT,
+                    Errors.NOT_ENOUGH_REPLICAS,
+                    Errors.CONCURRENT_TRANSACTIONS,
+                    Errors.KAFKA_STORAGE_ERROR);
+
+    private final FirstBatches<Key> first = new FirstBatches<>();
+
+    private record Key(RequestedTopic topic, int partition, long producer) {}
+
+    /// The place of one batch in the order.
+    public final class Place {
+
+        private final Optional<Stamp> stamp;
+        private final int records;
+        private final Key key;
+
+        private Place(RequestedTopic topic, int partition, Optional<Stamp> stamp, int records) {
+            this.stamp = stamp;
+            this.records = records;
+            this.key = new Key(topic, partition, stamp.map(Stamp::producer).orElse(-1L));
+        }
+
+        /// Rejects the batch if it could be stored before an earlier batch that will be retried.
+        public void requireTurn(Partition partition) {
+            if (stamp.isPresent()
+                    && first.mayOvertake(key, stamp.get(), false)
+                    && !partition.remembers(key.producer())) {
+                throw Errors.NOT_ENOUGH_REPLICAS.exception(
+                        "an earlier batch of the producer has failed; retry the batches in order");
+            }
+        }
+
+        /// Notes that the partition has the batch, and keeps later ones behind it.
+        public void began() {
+            first.remove(key);
+        }
+
+        /// Notes `error`. Kafka's Java client splits a batch of several records that is too large,
+        /// and sends the parts again.
+        public void failed(Errors error) {
+            boolean isSplit = error == Errors.MESSAGE_TOO_LARGE && records > 1;
+            if (OURS.contains(error) || isSplit) {
+                stamp.ifPresent(batch -> first.failed(key, batch));
+            }
+        }
+    }
+
+    /// The place of what a producer has `sent`, which may be invalid.
+    public Place of(RequestedTopic topic, int partition, @Nullable BaseRecords sent) {
+        try {
+            if (sent instanceof MemoryRecords records
+                    && records.firstBatch() instanceof DefaultRecordBatch batch
+                    && batch.sizeInBytes() >= DefaultRecordBatch.RECORD_BATCH_OVERHEAD
+                    && batch.hasProducerId()) {
+                var stamp =
+                        new Stamp(
+                                batch.producerId(), batch.producerEpoch(), batch.baseSequence(), 0);
+                return new Place(topic, partition, Optional.of(stamp), batch.countOrNull());
+            }
+        } catch (CorruptRecordException _) {
+            // the validation rejects it
+        }
+        return new Place(topic, partition, Optional.empty(), 0);
+    }
+}

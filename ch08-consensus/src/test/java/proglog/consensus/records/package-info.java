@@ -1,5 +1,0 @@
-/// Tests of their package.
-@NullMarked
-package proglog.consensus.records;
-
-import org.jspecify.annotations.NullMarked;
