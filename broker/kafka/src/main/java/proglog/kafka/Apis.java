@@ -100,7 +100,7 @@ import proglog.kafka.transactions.TransactionsApi;
 import proglog.topics.Topics;
 
 /// Dispatches each request to its handler. Thread-safe.
-public final class Apis {
+final class Apis {
 
     private static final Duration LOADING = Duration.ofSeconds(2);
 
@@ -144,7 +144,7 @@ public final class Apis {
     private final PortMetrics metrics;
     private final AdminApis admin;
 
-    public Apis(
+    Apis(
             Topics all,
             Listeners listeners,
             Function<Protocol, ServedVersions> served,
@@ -186,7 +186,7 @@ public final class Apis {
     }
 
     /// The handler for one connection.
-    public RequestHandler after(Arrival arrival) {
+    RequestHandler after(Arrival arrival) {
         return new RequestHandler() {
             @Override
             public void handle(Request request, Connection connection) {

@@ -31,7 +31,7 @@ import proglog.topics.v1.ReplicaEntry;
 import proglog.topics.v1.ReplicaEntry.Phase;
 
 /// Elects preferred leaders, and lists the replicas that are being moved. Thread-safe.
-public record ReplicasApi(Topics topics) {
+record ReplicasApi(Topics topics) {
 
     private static final Duration POLL_PERIOD = Duration.ofMillis(20);
 
@@ -39,7 +39,7 @@ public record ReplicasApi(Topics topics) {
             PartitionEntry partition, ElectLeadersResponseData.PartitionResult result) {}
 
     /// Starts the elections, many at a time, and then waits for them together.
-    public ElectLeadersResponseData elect(ElectLeadersRequestData request, Caller caller) {
+    ElectLeadersResponseData elect(ElectLeadersRequestData request, Caller caller) {
         caller.require(Need.MOVE_SOME_TOPIC);
         boolean isUnclean = request.electionType() == ElectionType.UNCLEAN.value;
         if (!isUnclean && request.electionType() != ElectionType.PREFERRED.value) {

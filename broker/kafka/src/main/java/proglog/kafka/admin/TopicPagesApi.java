@@ -23,9 +23,9 @@ import proglog.topics.Topics;
 
 /// Serves DescribeTopicPartitions: the partitions of topics in the order of their names, one page
 /// for each request. Thread-safe.
-public record TopicPagesApi(Topics topics) {
+record TopicPagesApi(Topics topics) {
 
-    public DescribeTopicPartitionsResponseData describe(
+    DescribeTopicPartitionsResponseData describe(
             DescribeTopicPartitionsRequestData request, Caller caller, Arrival arrival) {
         requireValidCursor(request);
         Cursor from = Objects.requireNonNullElseGet(request.cursor(), Cursor::new);

@@ -41,7 +41,7 @@ public final class Envelopes {
     }
 
     /// `records`, which have the same [#appendTime], as one batch without compression.
-    public static ByteBuffer encode(List<LogRecord> records) {
+    static ByteBuffer encode(List<LogRecord> records) {
         ByteBuffer batch =
                 ByteBuffer.allocate(
                         DefaultRecordBatch.RECORD_BATCH_OVERHEAD

@@ -7,16 +7,16 @@ import java.util.List;
 import proglog.kafka.protocol.BlockPool;
 
 /// The pooled memory into which a fetch reads, until its response is encoded. Not thread-safe.
-public final class FetchMemory implements AutoCloseable {
+final class FetchMemory implements AutoCloseable {
 
     private final BlockPool pool;
     private final List<ByteBuf> blocks = new ArrayList<>(); // each is lent up to its writer index
 
-    public FetchMemory(BlockPool pool) {
+    FetchMemory(BlockPool pool) {
         this.pool = pool;
     }
 
-    public ByteBuffer lend(int bytes) {
+    ByteBuffer lend(int bytes) {
         if (!hasRoom(bytes) && bytes <= BlockPool.BLOCK_BYTES) {
             pool.tryTake().ifPresent(blocks::add);
         }

@@ -29,7 +29,7 @@ public final class FetchedRecords implements ResponseFrame.DirectRecords, Partit
     /// @param bytes the maximum total size of the batches
     /// @param takesOne whether the first batch or envelope is taken even if it is larger
     /// @param readsZstd whether the consumer's version of the protocol allows that codec
-    public record Room(int bytes, boolean takesOne, boolean readsZstd) {}
+    record Room(int bytes, boolean takesOne, boolean readsZstd) {}
 
     private static final int SKIPPED_IN_A_READ = 1000;
 
@@ -57,7 +57,7 @@ public final class FetchedRecords implements ResponseFrame.DirectRecords, Partit
 
     /// Reads as many of `offsets` as fit into `room`. The offsets must be committed, and the result
     /// is valid until `memory` is closed.
-    public static FetchedRecords read(
+    static FetchedRecords read(
             Partition partition, OffsetRange offsets, Room room, FetchMemory memory) {
         return read(partition, offsets, new Committed(offsets.next(), List.of()), room, memory);
     }

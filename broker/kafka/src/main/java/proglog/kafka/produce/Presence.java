@@ -27,7 +27,7 @@ public final class Presence {
 
     private record Doubted(long id, int request) {}
 
-    public Presence(long connectedNanos) {
+    Presence(long connectedNanos) {
         this.connectedNanos = connectedNanos;
     }
 

@@ -18,7 +18,7 @@ import proglog.topics.partition.KafkaBatch;
 
 /// A producer's batch whose header and checksum are valid. The methods throw an `ApiException` for
 /// invalid input. Not thread-safe.
-public final class ProducedBatch {
+final class ProducedBatch {
 
     // Validation up to this weight never yields its carrier thread, so only a few run at once.
     private static final long USUAL_WEIGHT = 4 << 20;
@@ -34,7 +34,7 @@ public final class ProducedBatch {
         this.isCompressed = isCompressed;
     }
 
-    public static ProducedBatch of(@Nullable BaseRecords sent, short version) {
+    static ProducedBatch of(@Nullable BaseRecords sent, short version) {
         if (!(sent instanceof MemoryRecords records)) {
             throw invalid("the request contains no records");
         }

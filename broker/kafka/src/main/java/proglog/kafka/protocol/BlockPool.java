@@ -28,7 +28,7 @@ public final class BlockPool {
     private final Semaphore unused;
     private final Deque<byte[]> free = new ConcurrentLinkedDeque<>();
 
-    public BlockPool(int blocks) {
+    BlockPool(int blocks) {
         this.unused = new Semaphore(blocks);
     }
 

@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.Message;
 
 /// Finds the error codes of a response, at any depth. Kafka's generated classes share no interface
 /// for them, but their setters have regular names. Thread-safe.
-public final class ErrorFields {
+final class ErrorFields {
 
     private static final ClassValue<ErrorFields> OF_TYPE =
             new ClassValue<>() {
@@ -58,7 +58,7 @@ public final class ErrorFields {
     }
 
     /// Replaces each error of `response`, except for `NONE`, with the result of `replacement`.
-    public static void replace(Object response, UnaryOperator<Errors> replacement) {
+    static void replace(Object response, UnaryOperator<Errors> replacement) {
         ErrorFields fields = OF_TYPE.get(response.getClass());
         try {
             for (Code field : fields.codes) {

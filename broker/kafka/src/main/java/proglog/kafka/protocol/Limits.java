@@ -43,7 +43,7 @@ public final class Limits {
             Math.clamp(Runtime.getRuntime().maxMemory() / 8, 17 << 20, 100 << 20);
 
     public static final int OTHER_REQUEST_BYTES = 1 << 20;
-    public static final int FIELDS_OF_A_REQUEST = 100_000;
+    static final int FIELDS_OF_A_REQUEST = 100_000;
 
     /// The limit of a batch on the wire.
     public static final int BATCH_BYTES = 16 << 20;

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.Uuid;
@@ -29,6 +28,7 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfig
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.ElectLeadersResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
@@ -50,10 +50,10 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteReque
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.ControlRecordType;
-import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.ElectLeadersRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.OffsetDeleteResponse;
@@ -67,20 +67,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import proglog.kafka.admin.AdminApis;
 import proglog.kafka.admin.ConfigsApi;
 import proglog.kafka.admin.MetadataApi;
-import proglog.kafka.admin.ReplicasApi;
 import proglog.kafka.admin.TopicsApi;
 import proglog.kafka.fetch.OffsetsApi;
 import proglog.kafka.network.MemoryPool;
-import proglog.kafka.produce.Presence;
 import proglog.kafka.produce.ProduceApi;
-import proglog.kafka.produce.ProducedBatch;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.LoneBroker;
-import proglog.kafka.transactions.LateRequests;
-import proglog.kafka.transactions.TransactionsApi;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
@@ -255,9 +251,8 @@ final class ErrorCodesTest {
     }
 
     @Test
-    void rejectsAnEmptyTransactionalIdAndAnEpochWithoutAProducer() {
+    void rejectsAnEpochWithoutAProducer() {
         var api = new ProduceApi(broker.topics(), new MemoryPool(1), new MemoryPool(1));
-        var empty = new InitProducerIdRequestData().setTransactionalId("");
         var halved =
                 new InitProducerIdRequestData()
                         .setTransactionalId(null)
@@ -265,23 +260,6 @@ final class ErrorCodesTest {
 
         assertThat(KafkaErrors.ofGroup(() -> api.newProducer(halved, ANYONE)).error())
                 .isEqualTo(Errors.INVALID_REQUEST);
-        assertThat(
-                        new TransactionsApi(
-                                        broker.topics(),
-                                        new LateRequests(broker.topics(), OptionalLong::empty))
-                                .init(empty, ANYONE, new Presence(0))
-                                .errorCode())
-                .isEqualTo(Errors.INVALID_REQUEST.code());
-    }
-
-    @Test
-    void rejectsAControlBatchAsInvalid() {
-        var marker =
-                MemoryRecords.withEndTransactionMarker(
-                        7, (short) 0, new EndTransactionMarker(ControlRecordType.COMMIT, 0));
-
-        assertThat(KafkaErrors.ofPartition(() -> ProducedBatch.of(marker, (short) 9)).error())
-                .isEqualTo(Errors.INVALID_RECORD);
     }
 
     private Errors commit(String group, int generation, String metadata) {
@@ -496,7 +474,18 @@ final class ErrorCodesTest {
                 .map(topic -> new ElectLeadersRequestData.TopicPartitions().setTopic(topic))
                 .forEach(one -> request.topicPartitions().add(one.setPartitions(List.of(7))));
 
-        assertThat(new ReplicasApi(broker.topics()).elect(request, ANYONE).replicaElectionResults())
+        var response =
+                (ElectLeadersResponseData)
+                        new AdminApis(broker.topics(), "test")
+                                .response(
+                                        ElectLeadersRequest.parse(
+                                                MessageUtil.toByteBufferAccessor(
+                                                        request, (short) 2),
+                                                (short) 2),
+                                        ANYONE,
+                                        LoneBroker.ARRIVAL);
+
+        assertThat(response.replicaElectionResults())
                 .map(one -> one.partitionResult().getFirst().errorMessage())
                 .containsExactlyInAnyOrder(
                         "No such topic as absent", "No such partition as orders-7");

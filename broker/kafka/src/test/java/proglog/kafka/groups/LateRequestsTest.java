@@ -7,9 +7,7 @@ import static org.apache.kafka.common.protocol.Errors.NONE;
 import static org.apache.kafka.common.protocol.Errors.NOT_ENOUGH_REPLICAS;
 import static org.apache.kafka.common.protocol.Errors.PRODUCER_FENCED;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -48,17 +45,14 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import proglog.kafka.Apis;
+import proglog.kafka.LoneApis;
 import proglog.kafka.network.Connection;
 import proglog.kafka.network.EmbeddedClient;
-import proglog.kafka.network.MemoryPool;
 import proglog.kafka.network.RequestHandler;
-import proglog.kafka.produce.Presence;
 import proglog.kafka.protocol.Caller;
-import proglog.kafka.protocol.ErrorFields;
 import proglog.kafka.protocol.LoneBroker;
 import proglog.kafka.protocol.Request;
-import proglog.kafka.protocol.ServedVersions;
+import proglog.kafka.protocol.ResponseErrors;
 import proglog.security.Subject;
 import proglog.topics.partition.Partition;
 import proglog.topics.v1.TransactionState.Phase;
@@ -78,7 +72,7 @@ final class LateRequestsTest {
     @AutoClose private static Coordinator coordinator;
 
     private final List<EmbeddedClient> clients = new ArrayList<>();
-    private Apis apis;
+    private RequestHandler apis;
     private String id;
     private Partition partition;
     private InitProducerIdResponseData producer;
@@ -97,7 +91,7 @@ final class LateRequestsTest {
     void startProducer(TestInfo test) {
         id = "app" + (test.getTestMethod() + test.getDisplayName()).hashCode();
         partition = broker.create(id, Map.of());
-        apis = newApis();
+        apis = LoneApis.of(broker, coordinator);
         abandoned = connect();
         start(abandoned);
         live = connect();
@@ -114,18 +108,6 @@ final class LateRequestsTest {
                 .hasValueSatisfying(state -> assertThat(state.getPrincipal()).isEqualTo("test"));
     }
 
-    private static Apis newApis() {
-        return new Apis(
-                broker.topics(),
-                LoneBroker.ARRIVAL.own(),
-                _ -> ServedVersions.WITHOUT_SASL,
-                coordinator,
-                new MemoryPool(1 << 20),
-                0,
-                "test",
-                OpenTelemetry.noop().getMeter("test"));
-    }
-
     private EmbeddedClient connect() {
         clients.add(
                 new EmbeddedClient(
@@ -133,12 +115,12 @@ final class LateRequestsTest {
                         new RequestHandler() {
                             @Override
                             public void handle(Request request, Connection connection) {
-                                apis.after(LoneBroker.ARRIVAL).handle(request, connection);
+                                apis.handle(request, connection);
                             }
 
                             @Override
                             public void responding(Request request, ApiMessage response) {
-                                apis.after(LoneBroker.ARRIVAL).responding(request, response);
+                                apis.responding(request, response);
                             }
                         }));
         return clients.getLast();
@@ -150,14 +132,7 @@ final class LateRequestsTest {
     }
 
     private static Errors error(EmbeddedClient client, ApiMessage request, int version) {
-        List<Errors> errors = new ArrayList<>(List.of(NONE));
-        ErrorFields.replace(
-                call(client, request, version),
-                error -> {
-                    errors.add(error);
-                    return error;
-                });
-        return errors.getLast();
+        return ResponseErrors.last(call(client, request, version));
     }
 
     // Without KIP-890.
@@ -419,7 +394,7 @@ final class LateRequestsTest {
     @Test
     void aNewCoordinatorTrustsAConnectionThatIsYoungerThanItsLastTerm() {
         succeed(live, addPartition());
-        apis = newApis();
+        apis = LoneApis.of(broker, coordinator);
 
         succeed(live, end(true));
     }
@@ -428,7 +403,7 @@ final class LateRequestsTest {
     void aCoordinatorThatComesBackDoubtsEachOlderConnectionOnce() {
         succeed(live, addPartition());
         coordinator.resign();
-        apis = newApis();
+        apis = LoneApis.of(broker, coordinator);
 
         assertThat(error(abandoned, end(false))).isEqualTo(COORDINATOR_LOAD_IN_PROGRESS);
         assertThat(error(live, end(true))).isEqualTo(COORDINATOR_LOAD_IN_PROGRESS);
@@ -436,13 +411,8 @@ final class LateRequestsTest {
     }
 
     @Test
-    void aConnectionWithVeryManyDoubtedRequestsIsClosed() {
-        Presence presence = new Presence(0);
-
-        assertThatIllegalStateException()
-                .isThrownBy(() ->
-                        IntStream.range(0, 1000)
-                                .forEach(request -> presence.isRetrySince(id, 1, request)));
+    void anIdMustNotBeEmpty() {
+        assertThat(error(live, init().setTransactionalId(""))).isEqualTo(INVALID_REQUEST);
     }
 
     @Test

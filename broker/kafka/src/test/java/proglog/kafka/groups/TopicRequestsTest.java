@@ -20,6 +20,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.Cursor;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
+import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponseTopic;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequest
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeTopicPartitionsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +42,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import proglog.kafka.admin.AdminApis;
 import proglog.kafka.admin.MetadataApi;
-import proglog.kafka.admin.TopicPagesApi;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.LoneBroker;
 import proglog.kafka.protocol.TopicIds;
@@ -239,7 +241,13 @@ final class TopicRequestsTest {
                             .setTopicName(parts[0])
                             .setPartitionIndex(Integer.parseInt(parts[1])));
         }
-        var page = new TopicPagesApi(broker.topics()).describe(request, caller, LoneBroker.ARRIVAL);
+        var page =
+                (DescribeTopicPartitionsResponseData)
+                        new AdminApis(broker.topics(), "test")
+                                .response(
+                                        new DescribeTopicPartitionsRequest(request),
+                                        caller,
+                                        LoneBroker.ARRIVAL);
         var next = page.nextCursor();
         return page.topics().stream().map(TopicRequestsTest::shown).collect(Collectors.joining(" "))
                 + (next == null ? "" : " > " + next.topicName() + ":" + next.partitionIndex());

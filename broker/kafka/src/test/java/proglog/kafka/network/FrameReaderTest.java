@@ -1,7 +1,6 @@
 package proglog.kafka.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -10,21 +9,16 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.DescribeGroupsRequest;
-import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.kafka.protocol.Limits;
-import proglog.kafka.protocol.Wire;
 import proglog.limits.LogThrottle;
 
 final class FrameReaderTest {
@@ -219,20 +213,5 @@ final class FrameReaderTest {
         Sender client = new Sender();
         client.channel.writeInbound(Unpooled.buffer().writeInt(length).writeZero(100));
         assertThat(client.channel.isOpen()).isFalse();
-    }
-
-    @Test
-    void rejectsARequestThatIsAllEmptyNames() {
-        DescribeGroupsRequestData names =
-                new DescribeGroupsRequestData()
-                        .setGroups(Collections.nCopies(Limits.FIELDS_OF_A_REQUEST, ""));
-        ByteBuffer frame =
-                new DescribeGroupsRequest.Builder(names)
-                        .build((short) 5)
-                        .serializeWithHeader(
-                                new RequestHeader(ApiKeys.DESCRIBE_GROUPS, (short) 5, "", 1));
-
-        assertThatThrownBy(() -> Wire.read(Unpooled.wrappedBuffer(frame)))
-                .hasMessageContaining("of size 100000");
     }
 }

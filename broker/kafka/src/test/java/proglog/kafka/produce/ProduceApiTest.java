@@ -3,8 +3,6 @@ package proglog.kafka.produce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,14 +34,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
-import proglog.kafka.fetch.FetchMemory;
-import proglog.kafka.fetch.FetchedRecords;
+import proglog.kafka.fetch.Fetched;
 import proglog.kafka.network.Connection;
 import proglog.kafka.network.EmbeddedClient;
 import proglog.kafka.network.MemoryPool;
 import proglog.kafka.network.PipelineOrder;
 import proglog.kafka.network.RequestHandler;
-import proglog.kafka.protocol.BlockPool;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.LoneBroker;
 import proglog.kafka.protocol.Request;
@@ -480,14 +476,7 @@ final class ProduceApiTest {
         assertThat(error(produce(request(zeros, codec))))
                 .isEqualTo(type == CompressionType.NONE ? Errors.MESSAGE_TOO_LARGE : Errors.NONE);
 
-        ByteBuf fetched = Unpooled.buffer();
-        FetchedRecords.read(
-                        topic,
-                        new OffsetRange(0, 2),
-                        new FetchedRecords.Room(1000, true, true),
-                        new FetchMemory(new BlockPool(1)))
-                .writeTo(fetched);
-        MemoryRecords stored = MemoryRecords.readableRecords(fetched.nioBuffer());
+        MemoryRecords stored = Fetched.from(topic, new OffsetRange(0, 2));
         assertThat(stored.firstBatch().compressionType()).isEqualTo(type);
         assertThat(stored.records()).map(SimpleRecord::new).containsExactly(KEYLESS, KEYLESS);
     }

@@ -12,16 +12,20 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.LogRecord;
-import proglog.kafka.fetch.Envelopes;
+import proglog.kafka.fetch.Fetched;
 import proglog.kafka.network.MemoryPool;
+import proglog.kafka.protocol.KafkaErrors;
 import proglog.logs.v1.Envelope;
 import proglog.topics.partition.KafkaBatch;
 
@@ -66,6 +70,16 @@ final class ProducedBatchTest {
     }
 
     @Test
+    void rejectsAControlBatchAsInvalid() {
+        var marker =
+                MemoryRecords.withEndTransactionMarker(
+                        7, (short) 0, new EndTransactionMarker(ControlRecordType.COMMIT, 0));
+
+        assertThat(KafkaErrors.ofPartition(() -> ProducedBatch.of(marker, (short) 9)).error())
+                .isEqualTo(Errors.INVALID_RECORD);
+    }
+
+    @Test
     void rejectsABatchWithGaps() {
         var sent =
                 MemoryRecords.builder(
@@ -97,7 +111,7 @@ final class ProducedBatchTest {
         stored(sent)
                 .forEach(value -> records.add(new LogRecord(records.size(), Instant.EPOCH, value)));
 
-        MemoryRecords fetched = MemoryRecords.readableRecords(Envelopes.encode(records));
+        MemoryRecords fetched = Fetched.ofEnvelopes(records);
 
         fetched.firstBatch().ensureValid();
         assertThat(fetched.records()).map(SimpleRecord::new).isEqualTo(expected);
@@ -116,7 +130,7 @@ final class ProducedBatchTest {
                                     .toByteArray());
             records.add(new LogRecord(records.size(), Instant.EPOCH, envelope));
         }
-        MemoryRecords sent = MemoryRecords.readableRecords(Envelopes.encode(records));
+        MemoryRecords sent = Fetched.ofEnvelopes(records);
 
         assertThat(sent.records()).map(one -> one.timestamp()).isEqualTo(timestamps);
         assertThat(sent.firstBatch().maxTimestamp()).isEqualTo(7);

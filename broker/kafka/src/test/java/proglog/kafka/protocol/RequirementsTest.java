@@ -7,7 +7,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import proglog.topics.access.StoredRules;
+import proglog.topics.cluster.CurrentMandate;
 
 /// What [Reauthorization] checks again. [ReauthorizationTest] has it on a node.
 final class RequirementsTest {
@@ -17,7 +17,7 @@ final class RequirementsTest {
 
     private Runnable require(String permission) {
         Reauthorization.require(() -> checked.add(permission));
-        return StoredRules.checkBeforeAChange();
+        return CurrentMandate.checkBeforeAChange();
     }
 
     @Test

@@ -4,7 +4,6 @@ import java.util.stream.Stream;
 import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
-import proglog.topics.cluster.Mandate;
 import proglog.topics.v1.Registry;
 import proglog.topics.v1.RuleLine;
 
@@ -37,10 +36,5 @@ public final class StoredRules {
         AccessVersion version =
                 AccessVersion.of(Registry.newBuilder().addAllRules(RuleLines.parse(line)).build());
         return new ClusterAcl(EMPTY_FILE, () -> version, Stream::empty);
-    }
-
-    /// The check that the catalogue would run for a change that this thread makes now.
-    public static Runnable checkBeforeAChange() {
-        return Mandate.current();
     }
 }

@@ -20,7 +20,7 @@ public final class Mandate {
     }
 
     /// The check of the current thread, which any thread may run later.
-    public static Runnable current() {
+    static Runnable current() {
         return Context.current().wrap(CHECK.orElse(() -> {}));
     }
 
