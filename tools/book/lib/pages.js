@@ -67,10 +67,7 @@ export const groups = [
     pages: [
       ...files('docs/development', /\.md$/),
       'ch08-consensus/engines/jraft/README.md',
-      'ch08-consensus/engines/jraft/src/main/java/proglog/consensus/jraft/internals/package-info.java',
       'broker/README.md',
-      'broker/topics/src/main/java/proglog/topics/decisions/package-info.java',
-      'ch10-deploy/src/main/java/proglog/cli/package-info.java',
       '.github/CONTRIBUTING.md',
       'course/README.md',
       'course/workbook/README.md',

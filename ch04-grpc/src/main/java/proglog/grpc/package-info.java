@@ -27,6 +27,9 @@
 ///   [FailureDetails] turns it back.
 /// - **Limits.** [ServerLimits] lists them. [ConnectionLimiter], [CallMemory] and [UnreadResponses]
 ///   enforce them, and [StreamDrainer] ends the streams of a server that stops.
+/// - **A program.** Each later chapter's `Main` extends [ServerCommand], which runs a server until
+///   the process is told to stop, and says in one line why one cannot start. [CommandLines] sets up
+///   the parser of every command.
 ///
 /// ## What it leaves out
 ///

@@ -33,7 +33,7 @@ final class KafkaClasses extends URLClassLoader {
         super(new URL[] {library}, KafkaClasses.class.getClassLoader());
     }
 
-    /// Starts a port as [KafkaPort#start] does, adds it to `parts`, and returns its address. The
+    /// Starts a port as `KafkaPort.start` does, adds it to `parts`, and returns its address. The
     /// library is copied to `folder`.
     static InetSocketAddress start(
             KafkaConfig config, Topics topics, Security security, Path folder, Parts parts)

@@ -22,13 +22,18 @@ final class ChapterMapsTest {
     private static final Pattern SIZE =
             Pattern.compile("]\\(([^)]+)\\) \\(about ([\\d,]+) lines\\)");
 
-    static Stream<String> chapters() {
-        return Stream.concat(
-                CoresTest.LIMITS.stream().map(CoresTest.Limit::chapter),
-                Stream.of("broker/lesson"));
+    static Stream<String> chapters() throws IOException {
+        try (Stream<Path> entries = Files.list(REPOSITORY.root())) {
+            List<String> numbered =
+                    entries.map(REPOSITORY::name)
+                            .filter(name -> name.matches("ch\\d\\d-.*"))
+                            .sorted()
+                            .toList();
+            return Stream.concat(numbered.stream(), Stream.of("broker/lesson"));
+        }
     }
 
-    static Stream<String> chaptersAndTools() {
+    static Stream<String> chaptersAndTools() throws IOException {
         return Stream.concat(chapters(), Stream.of("tools"));
     }
 

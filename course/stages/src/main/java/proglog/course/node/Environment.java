@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/// The variables that the kubelet gives the container of one pod. The constructor throws a [Story]
+/// The variables that the kubelet gives the container of one pod. The constructor throws a `Story`
 /// if one refers to something that does not exist. Immutable.
 final class Environment {
 
