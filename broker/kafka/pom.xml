@@ -18,7 +18,7 @@
   <properties>
     <tests.host>ch10-deploy</tests.host>
     <pit.classes>*.AbsentGroups,*.Assignor,*.Backlog,*.Bindings,*.Caller,*.ClassicMembers,*.ClassicPayloads,*.CommitFence,*.ConsumerGroup,*.ConsumerGroup$*,*.Coordinator,*.Coordinator$*,*.Denial,*.Departures,*.EpochGroup,*.EpochGroups,*.EpochMember,*.GreatestTimestamp,*.GroupDeletions,*.GroupEviction,*.GroupExpiry,*.GroupRemoval,*.GroupRoom,*.GroupRoom$*,*.GroupSetting,*.GroupSummaries,*.GroupSweep,*.Handover,*.Heartbeat,*.KnownTopics,*.MemberState,*.MemoryPool,*.MemoryPool$*,*.Migration,*.Migration$*,*.Operations,*.PartitionKey,*.Patterns,*.Patterns$*,*.ProducedBatch,*.Reauthorization,*.Seat,*.StaticMembers,*.Target,*.TopicLayout,*.TopicLayout$*,*.UniformAssignment,*.UniformAssignment$*</pit.classes>
-    <pit.excludedClasses>*.CommitsApi,*.EpochGroupsApi,*.FindCoordinatorApi,*.GroupSource,*.GroupsApi,*.GrowthNotices,*.LateRequests,*.OffsetFetchApi,*.TransactionAdminApi,*.TransactionOffsetsApi,*.TransactionsApi</pit.excludedClasses>
+    <pit.excludedClasses>*.CommitsApi,*.EpochGroupsApi,*.FindCoordinatorApi,*.GroupSource,*.GroupsApi,*.GrowthNotices,*.LateRequests,*.ListGroupsApi,*.OffsetFetchApi,*.TransactionAdminApi,*.TransactionOffsetsApi,*.TransactionsApi</pit.excludedClasses>
     <pit.score>85</pit.score>
     <pit.processes>4</pit.processes>
     <pit.excludedTests>*ConnectionTest,*LoginTest,*ReauthorizationTest</pit.excludedTests>

@@ -88,7 +88,7 @@ final class Broker {
         BindableService topics =
                 parts.add(logs, TopicServer::close)
                         .start(log, network, raft, replicas, rules, telemetry);
-        logs.topics().use(config.kafkaSettings());
+        logs.topics().configs().use(config.kafkaSettings());
         logs.access()
                 .useLogIn(
                         config.kafka()

@@ -106,7 +106,7 @@ record PartitionBackups(TopicServer logs, Authorizer rules) {
         List<LogInfo> all = logs.isInUse() ? logs.list(Deadline.never()) : List.of();
         // The first check comes before other clients wait for this one.
         requireAllowed(all.stream().map(LogInfo::getName).toList(), request, caller);
-        try (Moment moment = logs.topics().moment(sender::showProgress)) {
+        try (Moment moment = logs.moment(sender::showProgress)) {
             Map<Long, String> partitions = moment.partitions();
             requireAllowed(partitions.values(), request, caller);
             sender.send(moment, Moment.DEFAULT_LOG, name -> name);

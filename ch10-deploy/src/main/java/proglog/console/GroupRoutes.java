@@ -37,7 +37,7 @@ record GroupRoutes(TopicServer logs, Authorizer rules) {
     }
 
     private Response list(Request request) {
-        if (!logs.topics().areSupported()) {
+        if (!logs.topics().admin().supportsTopics()) {
             return none();
         }
         String topic = RecordQuery.one(request.query(), "topic", "");

@@ -19,7 +19,7 @@ import proglog.logs.v1.LogInfo;
 import proglog.observability.AdminServer;
 import proglog.security.Authorizer;
 import proglog.topics.TopicServer;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.cluster.PartitionFigures;
 
 /// `/console/logs` lists the partitions. Below `/console/logs/NAME/` each has the routes that
@@ -112,8 +112,8 @@ record PartitionRoutes(TopicServer logs, Authorizer rules, ReadPermits permits) 
 
     // `orders` is partition 0 of its topic, and `orders:1` the next. An internal log has no number.
     private static OptionalInt number(String name) {
-        String topic = Topics.ofLog(name);
-        if (!Topics.isName(topic)) {
+        String topic = PartitionNames.topic(name);
+        if (!PartitionNames.isTopic(topic)) {
             return OptionalInt.empty();
         }
         return OptionalInt.of(

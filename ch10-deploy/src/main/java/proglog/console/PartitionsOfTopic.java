@@ -22,8 +22,8 @@ import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.grpc.RemoteLog;
 import proglog.loadbalance.FanOut;
+import proglog.topics.MetadataCache;
 import proglog.topics.TopicServer;
-import proglog.topics.Topics;
 import proglog.topics.v1.PartitionEntry;
 
 /// The logs that are the partitions of a topic. Their values are envelopes. Thread-safe.
@@ -37,12 +37,12 @@ record PartitionsOfTopic(TopicServer logs, List<String> names) {
 
     /// Only a current catalogue can say that a topic does not exist.
     static PartitionsOfTopic of(TopicServer logs, String topic) {
-        Topics topics = logs.topics();
-        if (topics.partitions(topic).isEmpty()) {
-            topics.refresh(Deadline.after(TIMEOUT));
+        MetadataCache metadata = logs.topics().metadata();
+        if (metadata.partitions(topic).isEmpty()) {
+            metadata.refresh(Deadline.after(TIMEOUT));
         }
         return new PartitionsOfTopic(
-                logs, topics.partitions(topic).stream().map(PartitionEntry::getName).toList());
+                logs, metadata.partitions(topic).stream().map(PartitionEntry::getName).toList());
     }
 
     List<Integer> numbers() {

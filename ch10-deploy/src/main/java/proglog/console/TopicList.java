@@ -17,7 +17,7 @@ import proglog.Deadline;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.topics.TopicServer;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.cluster.PartitionFigures;
 
 /// The topics that a viewer may see, by one round of reports from all nodes. Immutable.
@@ -80,7 +80,7 @@ record TopicList(
     }
 
     static TopicList of(TopicServer logs, Viewer viewer) {
-        if (!logs.topics().areSupported() || (logs.isLoaded() && !logs.isInUse())) {
+        if (!logs.topics().admin().supportsTopics() || (logs.isLoaded() && !logs.isInUse())) {
             return EMPTY;
         }
         ListLogsResponse all = logs.latest(Deadline.after(TIMEOUT), viewer::seesTransaction);
@@ -89,16 +89,16 @@ record TopicList(
                         .map(viewer.permissions()::shown)
                         .collect(
                                 Collectors.groupingBy(
-                                        log -> Topics.ofLog(log.getName()),
+                                        log -> PartitionNames.topic(log.getName()),
                                         TreeMap::new,
                                         Collectors.toList()));
         topics.keySet().removeIf(name -> !viewer.sees(name));
         List<LogInfo> internal =
                 topics.entrySet().stream()
-                        .filter(log -> !Topics.isName(log.getKey()))
+                        .filter(log -> !PartitionNames.isTopic(log.getKey()))
                         .flatMap(log -> log.getValue().stream())
                         .toList();
-        topics.keySet().removeIf(name -> !Topics.isName(name));
+        topics.keySet().removeIf(name -> !PartitionNames.isTopic(name));
         return new TopicList(all.getIsStale(), topics, internal);
     }
 

@@ -80,7 +80,9 @@ record TopicRoutes(TopicServer logs, Authorizer rules, ReadPermits permits) {
     }
 
     private Response list(Request request) {
-        return listed(TopicList.of(logs, new Viewer(request, rules)), logs.topics().areSupported());
+        return listed(
+                TopicList.of(logs, new Viewer(request, rules)),
+                logs.topics().admin().supportsTopics());
     }
 
     /// The list of a node without topics.
@@ -126,9 +128,10 @@ record TopicRoutes(TopicServer logs, Authorizer rules, ReadPermits permits) {
         List<SettingView> settings =
                 logs
                         .topics()
+                        .metadata()
                         .partition(name, 0)
                         .filter(_ -> seesSettings)
-                        .map(logs.topics()::settings)
+                        .map(logs.topics().configs()::settings)
                         .orElse(List.of())
                         .stream()
                         .map(one ->

@@ -99,7 +99,8 @@ final class PositionSharesTest {
         logs.setAccessible(true);
         for (String node : NODES) {
             Topics topics = ((TopicServer) logs.get(agents.agent(node))).topics();
-            Optional<Partition> led = topics.partition("orders", 0).flatMap(topics::led);
+            Optional<Partition> led =
+                    topics.metadata().partition("orders", 0).flatMap(topics.replicas()::led);
             if (led.isPresent()) {
                 return led.get().log();
             }

@@ -8,29 +8,21 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
-import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
-import org.apache.kafka.common.message.DeleteRecordsRequestData;
-import org.apache.kafka.common.message.DeleteTopicsRequestData;
-import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
-import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
@@ -54,17 +46,12 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
-import org.apache.kafka.common.requests.ListConfigResourcesRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.kafka.admin.AdminApis;
-import proglog.kafka.admin.BrokerConfig;
-import proglog.kafka.admin.ConfigsApi;
-import proglog.kafka.admin.DeleteRecordsApi;
 import proglog.kafka.admin.MetadataApi;
-import proglog.kafka.admin.TopicsApi;
 import proglog.kafka.fetch.FetchApi;
 import proglog.kafka.fetch.FetchSessions;
 import proglog.kafka.fetch.OffsetsApi;
@@ -75,6 +62,7 @@ import proglog.kafka.groups.EpochGroupsApi;
 import proglog.kafka.groups.FindCoordinatorApi;
 import proglog.kafka.groups.GroupsApi;
 import proglog.kafka.groups.GrowthNotices;
+import proglog.kafka.groups.ListGroupsApi;
 import proglog.kafka.groups.OffsetFetchApi;
 import proglog.kafka.network.Arrival;
 import proglog.kafka.network.Connection;
@@ -97,6 +85,7 @@ import proglog.kafka.transactions.LateRequests;
 import proglog.kafka.transactions.TransactionAdminApi;
 import proglog.kafka.transactions.TransactionOffsetsApi;
 import proglog.kafka.transactions.TransactionsApi;
+import proglog.topics.MetadataCache;
 import proglog.topics.Topics;
 
 /// Dispatches each request to its handler. Thread-safe.
@@ -127,20 +116,21 @@ final class Apis {
 
     private final MemoryPool responses = new MemoryPool(Limits.BUDGET_BYTES);
     private final FetchSessions sessions = new FetchSessions(Limits.SESSION_PARTITIONS);
-    private final Topics all;
+    private final MetadataCache cache;
     private final Function<Protocol, ServedVersions> served;
     private final MetadataApi metadata;
     private final ProduceApi produce;
     private final FetchApi fetch;
     private final OffsetsApi offsets;
+    private final FindCoordinatorApi findCoordinator;
     private final GroupsApi groups;
+    private final ListGroupsApi listGroups;
     private final EpochGroupsApi epochGroups;
     private final CommitsApi commits;
     private final OffsetFetchApi offsetFetch;
     private final TransactionsApi transactions;
     private final TransactionOffsetsApi transactionOffsets;
-    private final TopicsApi topics;
-    private final ConfigsApi configs;
+    private final TransactionAdminApi transactionAdmin;
     private final PortMetrics metrics;
     private final AdminApis admin;
 
@@ -153,24 +143,27 @@ final class Apis {
             int autoCreated,
             String clusterId,
             Meter meter) {
-        this.all = all;
         this.served = served;
-        TopicIds ids = new TopicIds(all);
-        metadata = new MetadataApi(all, ids, autoCreated, clusterId);
-        produce = new ProduceApi(all, received, responses);
-        fetch = new FetchApi(all, ids, responses, sessions);
-        offsets = new OffsetsApi(all);
-        groups = new GroupsApi(all, coordinator, new GrowthNotices(all, autoCreated > 0));
+        cache = all.metadata();
+        TopicIds ids = new TopicIds(cache);
+        metadata = new MetadataApi(cache, all.admin(), ids, autoCreated, clusterId);
+        produce = new ProduceApi(cache, all.replicas(), all.transactions(), received, responses);
+        fetch = new FetchApi(cache, all.replicas(), ids, responses, sessions);
+        offsets = new OffsetsApi(cache, all.replicas());
+        findCoordinator = new FindCoordinatorApi(cache, all.groups());
+        var growth = new GrowthNotices(cache, autoCreated > 0);
+        groups = new GroupsApi(all.configs().brokerSettings(), coordinator, growth);
+        listGroups = new ListGroupsApi(cache, all.groups(), coordinator);
         epochGroups = new EpochGroupsApi(coordinator);
-        commits = new CommitsApi(all, ids, coordinator);
-        offsetFetch = new OffsetFetchApi(all, ids, coordinator);
-        LateRequests late = new LateRequests(all, coordinator::resignedNanos);
-        transactions = new TransactionsApi(all, late);
-        transactionOffsets = new TransactionOffsetsApi(all, coordinator, commits, late);
-        topics = new TopicsApi(all, BrokerConfig.partitions(all, autoCreated));
-        configs = new ConfigsApi(all, autoCreated, listeners);
-        metrics = new PortMetrics(all, meter);
-        admin = new AdminApis(all, clusterId);
+        commits = new CommitsApi(cache, ids, coordinator);
+        offsetFetch = new OffsetFetchApi(cache, all.transactions(), ids, coordinator);
+        var late = new LateRequests(all.groups(), all.transactions(), coordinator::resignedNanos);
+        transactions = new TransactionsApi(cache, all.transactions(), late);
+        transactionOffsets =
+                new TransactionOffsetsApi(all.transactions(), coordinator, commits, late);
+        transactionAdmin = new TransactionAdminApi(cache, all.transactions());
+        metrics = new PortMetrics(cache, all.replicas(), meter);
+        admin = new AdminApis(all, listeners, autoCreated, clusterId);
     }
 
     ApiVersionsResponseData withFeatures(ApiVersionsResponseData response) {
@@ -218,7 +211,7 @@ final class Apis {
         }
         // Not every response has an error field. After a disconnect the client tries another
         // broker.
-        if (request.api() != ApiKeys.API_VERSIONS && !all.awaitLoaded(Deadline.after(LOADING))) {
+        if (request.api() != ApiKeys.API_VERSIONS && !cache.awaitLoaded(Deadline.after(LOADING))) {
             throw new LogUnavailableException(
                     "this node has not caught up with a majority of the nodes since its start");
         }
@@ -336,7 +329,7 @@ final class Apis {
             case MetadataRequestData _ ->
                     metadata.describe((MetadataRequest) body, caller, arrival);
             case FindCoordinatorRequestData data ->
-                    new FindCoordinatorApi(all).find(data, version, caller, arrival);
+                    findCoordinator.find(data, version, caller, arrival);
             case InitProducerIdRequestData data ->
                     data.transactionalId() == null
                             ? produce.newProducer(data, caller)
@@ -349,13 +342,9 @@ final class Apis {
                     transactionOffsets.commit(data, version, caller, Presence.on(connection));
             case EndTxnRequestData data ->
                     transactions.end(data, version, caller, Presence.on(connection));
-            case ListTransactionsRequestData data ->
-                    new TransactionAdminApi(all).list(data, caller);
-            case DescribeTransactionsRequestData data ->
-                    new TransactionAdminApi(all).describe(data, caller);
-            case WriteTxnMarkersRequestData data ->
-                    new TransactionAdminApi(all).abort(data, caller);
-            case DeleteRecordsRequestData data -> new DeleteRecordsApi(all).delete(data, caller);
+            case ListTransactionsRequestData data -> transactionAdmin.list(data, caller);
+            case DescribeTransactionsRequestData data -> transactionAdmin.describe(data, caller);
+            case WriteTxnMarkersRequestData data -> transactionAdmin.abort(data, caller);
             case ListOffsetsRequestData data -> offsets.list(data, version, caller);
             case OffsetForLeaderEpochRequestData data -> offsets.endOfEpoch(data, caller);
             case JoinGroupRequestData data -> groups.join(request, data, connection);
@@ -367,20 +356,12 @@ final class Apis {
             case ConsumerGroupDescribeRequestData data -> epochGroups.describe(data, caller);
             case ShareGroupHeartbeatRequestData _ -> AbsentGroups.shareHeartbeat();
             case StreamsGroupHeartbeatRequestData _ -> AbsentGroups.streamsHeartbeat();
-            case ListGroupsRequestData data -> groups.list(data, caller);
+            case ListGroupsRequestData data -> listGroups.list(data, caller);
             case DescribeGroupsRequestData data -> groups.describe(data, version, caller);
             case DeleteGroupsRequestData data -> groups.delete(data, caller);
             case OffsetCommitRequestData data -> commits.commit(data, version, caller);
             case OffsetFetchRequestData _ -> offsetFetch.fetch((OffsetFetchRequest) body, caller);
             case OffsetDeleteRequestData data -> commits.delete(data, caller);
-            case CreateTopicsRequestData data -> topics.create(data, caller);
-            case CreatePartitionsRequestData data -> topics.grow(data, caller);
-            case DeleteTopicsRequestData data -> topics.delete(data, caller);
-            case DescribeConfigsRequestData data -> configs.describe(data, caller);
-            case ListConfigResourcesRequestData _ ->
-                    configs.list((ListConfigResourcesRequest) body, caller);
-            case AlterConfigsRequestData data -> configs.replace(data, caller);
-            case IncrementalAlterConfigsRequestData data -> configs.alter(data, caller);
             default -> admin.response(body, caller, arrival);
         };
     }

@@ -45,6 +45,7 @@ import proglog.limits.ConnectionSlots;
 import proglog.limits.LogThrottle;
 import proglog.security.Authorizer;
 import proglog.security.Security;
+import proglog.topics.MetadataCache;
 import proglog.topics.Topics;
 
 /// The listeners on which a node serves Kafka's clients. Thread-safe.
@@ -68,7 +69,7 @@ public final class KafkaPort implements AutoCloseable {
     private final Listeners listeners;
     private final Coordinator coordinator;
     private final Apis apis;
-    private final Topics topics;
+    private final MetadataCache metadata;
     private final FaultRules faults = new FaultRules();
 
     /// @param security absent on `proglog dev`
@@ -83,7 +84,7 @@ public final class KafkaPort implements AutoCloseable {
 
     private KafkaPort(Setup setup, Topics topics, Meter meter, Parts parts) throws IOException {
         this.parts = parts;
-        this.topics = topics;
+        this.metadata = topics.metadata();
         this.security = setup.security();
         this.handshakes = security.map(files -> new Handshakes(setup.tls(), files.tls()));
         this.admitsAnonymous = setup.tls().clientAuth() != KafkaTls.ClientAuth.REQUIRED;
@@ -114,7 +115,7 @@ public final class KafkaPort implements AutoCloseable {
                         .buildWithCallback(
                                 gauge -> gauge.record(slots.taken() + newcomers.taken())),
                 gauge -> gauge.close());
-        listeners.announce(topics); // first, so that a client finds this node among the brokers
+        listeners.announce(metadata); // first, so that a client finds this node among the brokers
         sockets.open(this::accept);
         if (admitsAnonymous) {
             logger.warn(
@@ -233,7 +234,7 @@ public final class KafkaPort implements AutoCloseable {
                                 client.peer().getAddress()));
         return security.isPresent()
                 ? handler
-                : new FaultyRequests(new DevRequests(handler), faults, topics);
+                : new FaultyRequests(new DevRequests(handler), faults, metadata);
     }
 
     // Empty if a client of `protocol` cannot log in.

@@ -15,7 +15,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.kafka.fetch.FetchedRecords;
-import proglog.topics.Topics;
+import proglog.topics.LocalReplicas;
+import proglog.topics.MetadataCache;
 
 /// The metrics of the port: requests, the errors in their responses, fetched records, and bytes on
 /// the wire, which it sees as the first handler of each connection. Thread-safe.
@@ -25,14 +26,16 @@ final class PortMetrics extends ChannelDuplexHandler {
     private static final AttributeKey<String> API = AttributeKey.stringKey("proglog.kafka.api");
     private static final AttributeKey<String> ERROR = AttributeKey.stringKey("error.type");
 
-    private final Topics topics;
+    private final MetadataCache metadata;
+    private final LocalReplicas replicas;
     private final LongCounter requests;
     private final LongCounter errors;
     private final LongCounter received;
     private final LongCounter sent;
 
-    PortMetrics(Topics topics, Meter meter) {
-        this.topics = topics;
+    PortMetrics(MetadataCache metadata, LocalReplicas replicas, Meter meter) {
+        this.metadata = metadata;
+        this.replicas = replicas;
         requests = counter(meter, "requests", "{request}", "Requests of Kafka's clients");
         errors =
                 counter(meter, "errors", "{request}", "Responses to Kafka's clients with an error");
@@ -63,8 +66,8 @@ final class PortMetrics extends ChannelDuplexHandler {
 
     private void countRead(String topic, FetchResponseData.PartitionData fetched) {
         if (fetched.records() instanceof FetchedRecords records && records.sizeInBytes() > 0) {
-            topics.partition(topic, fetched.partitionIndex())
-                    .flatMap(topics::led)
+            metadata.partition(topic, fetched.partitionIndex())
+                    .flatMap(replicas::led)
                     .ifPresent(partition ->
                             partition.countRead(records.records(), records.sizeInBytes()));
         }

@@ -39,18 +39,18 @@ final class ReplicaRoomTest {
     }
 
     private static PartitionEntry state(String topic) {
-        return broker.topics().partition(topic, 0).orElseThrow();
+        return broker.metadata().partition(topic, 0).orElseThrow();
     }
 
     private static Optional<String> obstacle(String topic, Partition led) {
-        return broker.topics().room(40_000).obstacleToTransactions(state(topic), led);
+        return broker.topics().replicas().room(40_000).obstacleToTransactions(state(topic), led);
     }
 
     @Test
     void abortedRecordsStopTransactionsOnlyInTheirTopicAndUntilATrim() {
         Partition aborts = broker.create("aborts", Map.of());
         Partition orders = broker.create("orders", Map.of());
-        assertThat(broker.topics().coordinator(deadline())).isPresent();
+        assertThat(broker.topics().groups().coordinator(deadline())).isPresent();
         Transactions transactions = broker.topics().transactions();
         ProducerEpoch producer = transactions.init("app", "", 60_000, Optional.empty(), deadline());
         transactions.begin("app", producer, List.of(state("aborts")), true, deadline());

@@ -10,7 +10,8 @@ public final class LaterRoom {
 
     /// A room of `maxBytes` to which all batches seem two hours older than they are.
     public static ReplicaRoom of(Topics topics, long maxBytes) {
-        return topics.room(maxBytes)
+        return topics.replicas()
+                .room(maxBytes)
                 .evictingBy(InstantSource.offset(InstantSource.system(), Duration.ofHours(2)));
     }
 }

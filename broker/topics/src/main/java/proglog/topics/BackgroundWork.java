@@ -35,16 +35,18 @@ record BackgroundWork(Routes routes, Topics topics, Parts parts, ClusterClock cl
         startClock(node, nodes);
         Meter meter = node.telemetry().meter();
         parts.add(TransactionMetrics.show(meter, routes), BatchCallback::close);
-        TransactionWatch watch = new TransactionWatch(routes, topics.transactionCalls());
+        TransactionWatch watch = new TransactionWatch(routes, topics.transactions().calls());
         repeat("logs-transactions", TransactionWatch.TICK, watch::tick);
         repeat("logs-expiry", Expiry.TICK, topics.expiry()::tick);
         run("logs-pinned", pinned::run);
         run("logs", routes.reconciler()::run);
         run("logs-cleaner", new CleanerThread(routes, meter)::run);
         run("logs-disk", new DiskWatch(node)::run);
-        parts.add(PartitionMetrics.show(meter, routes, topics, defaultLog), BatchCallback::close);
+        parts.add(
+                PartitionMetrics.show(meter, routes, topics.groups(), defaultLog),
+                BatchCallback::close);
         parts.add(awakeGauge(meter, node.link()), ObservableLongGauge::close);
-        var limits = new SharedLimits(routes, topics.transactionCalls(), defaultLog);
+        var limits = new SharedLimits(routes, topics.transactions().calls(), defaultLog);
         run("logs-warnings", () -> warnings.run(node, limits));
         parts.add(
                 BackgroundThread.start("logs-cpu-wait", warnings.cpuWait()::run),

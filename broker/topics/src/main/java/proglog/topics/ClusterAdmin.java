@@ -2,7 +2,6 @@ package proglog.topics;
 
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusStats;
 import proglog.topics.cluster.ReplicaSet;
-import proglog.topics.partition.Partition;
 import proglog.topics.replicas.Replica;
 import proglog.topics.replicas.ReplicaContext;
 import proglog.topics.replicas.Routes;
@@ -21,9 +19,12 @@ import proglog.topics.v1.NodesGrpc;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.Quorum;
 import proglog.topics.v1.QuorumRequest;
-import proglog.topics.v1.ReplicaReport;
 
-/// What Kafka's admin tools ask about disks and the quorum, and do with replicas. Thread-safe.
+/// Changes topics and their leaders, and describes the quorum, for Kafka's admin tools.
+/// Thread-safe.
+///
+/// A change fails as a call of `logs.v1.Logs` does, with a gRPC status or a
+/// [proglog.CommitLogException].
 public final class ClusterAdmin {
 
     private static final Duration CALL = Duration.ofSeconds(2);
@@ -35,30 +36,6 @@ public final class ClusterAdmin {
     ClusterAdmin(Routes routes) {
         this.routes = routes;
         this.node = routes.node();
-    }
-
-    /// The node's data directory.
-    public Path directory() {
-        return node.data().toAbsolutePath().normalize();
-    }
-
-    /// The size and the offsets of this node's replica of `partition`, if that replica is open.
-    public Optional<ReplicaReport> replica(PartitionEntry partition) {
-        return routes.reconciler().open(partition).map(replica -> replica.report(true));
-    }
-
-    /// This node's replica of `partition` if it is open. A follower's state may be stale.
-    public Optional<Partition> open(PartitionEntry partition) {
-        return routes.reconciler().open(partition).map(Replica::partition);
-    }
-
-    /// This node's replica of `partition` if it leads. Waits briefly for one that has just been
-    /// elected.
-    public Optional<Partition> awaitLed(PartitionEntry partition) {
-        return routes.reconciler()
-                .open(partition)
-                .map(Replica::partition)
-                .filter(Partition::awaitLeadership);
     }
 
     /// The end offset that the leader of `partition` has reported last; 0 without a leader.
@@ -122,6 +99,11 @@ public final class ClusterAdmin {
                         // the caller sees which replica leads
                     }
                 });
+    }
+
+    /// Whether the cluster's engine can have topics.
+    public boolean supportsTopics() {
+        return new TopicChanges(routes).arePossible();
     }
 
     /// Begins a batch of changes.

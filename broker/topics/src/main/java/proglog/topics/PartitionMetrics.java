@@ -52,7 +52,7 @@ final class PartitionMetrics {
     private static final int MAX_CONSUMERS = 20; // of a partition: those that lag most
 
     private final Routes routes;
-    private final Topics topics;
+    private final GroupsPartition groupsPartition;
     private final ReplicatedLog defaultLog;
     private final ObservableLongMeasurement replicas;
     private final ObservableLongMeasurement limit;
@@ -78,8 +78,9 @@ final class PartitionMetrics {
         private long bytes;
     }
 
-    private PartitionMetrics(Meter meter, Routes routes, Topics topics, ReplicatedLog defaultLog) {
-        this.topics = topics;
+    private PartitionMetrics(
+            Meter meter, Routes routes, GroupsPartition groupsPartition, ReplicatedLog defaultLog) {
+        this.groupsPartition = groupsPartition;
         this.routes = routes;
         this.defaultLog = defaultLog;
         replicas = gauge(meter, "logs.copies", "{copy}", "Replicas of partitions on this node");
@@ -131,8 +132,9 @@ final class PartitionMetrics {
     }
 
     /// Adds the metrics to `meter`, until the result is closed.
-    static BatchCallback show(Meter meter, Routes routes, Topics topics, ReplicatedLog defaultLog) {
-        PartitionMetrics all = new PartitionMetrics(meter, routes, topics, defaultLog);
+    static BatchCallback show(
+            Meter meter, Routes routes, GroupsPartition groupsPartition, ReplicatedLog defaultLog) {
+        PartitionMetrics all = new PartitionMetrics(meter, routes, groupsPartition, defaultLog);
         return meter.batchCallback(
                 all::measure,
                 all.replicas,
@@ -190,7 +192,7 @@ final class PartitionMetrics {
         }
         boolean showsAll = !areMany(routes);
         List<?> cluster = PartitionActivity.cluster(node.reports());
-        Optional<LaggingGroups> groups = topics.ledGroups().map(store -> lagging(store, all));
+        Optional<LaggingGroups> groups = groupsPartition.led().map(store -> lagging(store, all));
         Idle idle = new Idle();
         for (PartitionEntry partition : partitions) {
             boolean isShown = measure(partition, cluster, showsAll, idle, consumers);

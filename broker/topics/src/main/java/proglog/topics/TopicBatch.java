@@ -22,9 +22,9 @@ import proglog.topics.v1.PartitionEntry;
 /// The changes of one request, which become one change of the catalogue. Not thread-safe.
 ///
 /// Each method adds an item, and returns its outcome. Nothing changes until the caller asks for an
-/// outcome. That commits all items so far, and waits once for their effects. An outcome fails as a
-/// method of [Topics] does, and independently of the others. Each item keeps the permission check
-/// that the thread had when it added the item.
+/// outcome. That commits all items so far, and waits once for their effects. An outcome fails as
+/// [ClusterAdmin] says, and independently of the others. Each item keeps the permission check that
+/// the thread had when it added the item.
 public final class TopicBatch {
 
     private final TopicChanges changes;
@@ -60,8 +60,8 @@ public final class TopicBatch {
                 new FutureTask<>(() -> changes.prepareCreation(this::refresh, deadline), true);
     }
 
-    /// Like [Topics#refresh], and [Topics#brokers] then has every node that joined before this
-    /// call. Further calls only repeat the outcome of the first.
+    /// Like [MetadataCache#refresh], and [MetadataCache#brokers] then has every node that joined
+    /// before this call. Further calls only repeat the outcome of the first.
     public void refresh() {
         once(refresh);
     }

@@ -76,6 +76,7 @@ public final class TopicServer implements AutoCloseable {
     private final Duration replaceAfter;
     private volatile Optional<Routes> routes = Optional.empty(); // set once, by start
     private volatile Optional<Topics> topics = Optional.empty(); // the same
+    private volatile Optional<PinnedSnapshots> snapshots = Optional.empty(); // the same
     private Optional<BindableService> cluster = Optional.empty(); // the same
     private volatile Optional<Readiness> readiness = Optional.empty(); // the same
 
@@ -175,9 +176,10 @@ public final class TopicServer implements AutoCloseable {
         nodes.serve(new NodesService(started, positions));
         readiness = Optional.of(new Readiness(node, reconciler));
         PinnedSnapshots pinned = new PinnedSnapshots(started);
-        Topics all = new Topics(started, access, pinned);
+        snapshots = Optional.of(pinned);
+        Topics all = Topics.of(started, access);
         topics = Optional.of(all);
-        nodes.serve(all.transactionCalls());
+        nodes.serve(all.transactions().calls());
         nodes.serve(pinned);
         new BackgroundWork(started, all, parts, clock).start(defaultLog, nodes, pinned, watch);
         var changes = new TopicChanges(started, Optional.of(new Combiner<>()));
@@ -247,6 +249,15 @@ public final class TopicServer implements AutoCloseable {
     /// nodes would reject its certificate. It holds back a new certificate with that fault.
     public void watchReach(List<Endpoint> endpoints, MutualTls clients, MutualTls peers) {
         watch.repeat(ReachCheck.start(routes().node(), endpoints, clients, peers));
+    }
+
+    /// Snapshots of all logs at one moment during this call, for a backup. Appends wait while the
+    /// nodes take the last of those snapshots. `onProgress` runs on this thread whenever the search
+    /// has advanced, and may end it by throwing.
+    public Moment moment(Runnable onProgress) {
+        var pinned =
+                snapshots.orElseThrow(() -> new LogUnavailableException("the node is starting"));
+        return Moment.take(new BackupSources(routes(), pinned), onProgress);
     }
 
     /// The partitions as topics, for Kafka's port.

@@ -18,7 +18,9 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.topics.catalogue.AgeClock;
 import proglog.topics.catalogue.RejectionReason;
+import proglog.topics.replicas.ProducerIds;
 import proglog.topics.replicas.Replica;
+import proglog.topics.replicas.ReplicaContext;
 import proglog.topics.replicas.Routes;
 import proglog.topics.transactions.Transaction;
 import proglog.topics.transactions.Transaction.AddMode;
@@ -46,11 +48,26 @@ public final class Transactions {
 
     private final Routes routes;
     private final TransactionRoutes calls;
+    private final ProducerIds producers = new ProducerIds();
     private volatile Duration maxTimeout = LONGEST_TIMEOUT; // set before Kafka's port opens
 
-    Transactions(Routes routes, TransactionRoutes calls) {
+    Transactions(Routes routes) {
         this.routes = routes;
-        this.calls = calls;
+        this.calls = new TransactionRoutes(routes, this::newProducerId);
+    }
+
+    TransactionRoutes calls() {
+        return calls;
+    }
+
+    /// An id that no other producer has, with or without transactions. Any node can give one.
+    public long newProducerId() {
+        ReplicaContext node = routes.node();
+        return producers.next(
+                node.name(),
+                node.registry().known(),
+                node.reports().names(),
+                System.currentTimeMillis());
     }
 
     /// The longest timeout that a new producer may ask for: Kafka's `transaction.max.timeout.ms`.

@@ -1,5 +1,10 @@
 /// Topics, whose partitions are Raft groups of three replicas. A node starts with [TopicServer],
-/// Kafka's port calls [Topics], and [StoppedTopics] reads the files of a stopped node.
+/// and [StoppedTopics] reads the files of a stopped node.
+///
+/// **For Kafka's port,** [Topics] holds the parts, and each handler gets those that it uses.
+/// [MetadataCache] knows the brokers, topics and leaders, and [LocalReplicas] has this node's
+/// replicas. [ClusterAdmin] changes topics, and [ConfigRepository] describes settings.
+/// [GroupsPartition] finds the coordinator, and [Transactions] also gives producers their ids.
 ///
 /// **Design.** The `catalogue` says which partitions exist and where their replicas belong. It is
 /// replicated in the default log's group, and changed by compare-and-set, with the choices of

@@ -13,7 +13,7 @@ import proglog.logs.v1.ListLogsRequest;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.LogsGrpc;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.v1.GetServersRequest;
 import proglog.v1.LogGrpc;
 import proglog.v1.Server;
@@ -27,7 +27,8 @@ record ClusterDiagnosis(Channel cluster, Optional<String> log) {
     /// What is wrong, or how far the topic is; empty if nothing was found until `deadline`.
     String find(Deadline deadline) {
         try {
-            String topic = log.map(name -> partitions(Topics.ofLog(name), deadline)).orElse("");
+            String topic =
+                    log.map(name -> partitions(PartitionNames.topic(name), deadline)).orElse("");
             return !topic.isEmpty() || hasLeader(deadline)
                     ? topic
                     : "the cluster has no leader; an election needs a majority of the nodes";

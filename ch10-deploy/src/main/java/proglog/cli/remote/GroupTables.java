@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import proglog.cli.terminal.Table;
 import proglog.logs.v1.GroupInfo;
 import proglog.logs.v1.LogInfo;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.cluster.GroupLag;
 import proglog.topics.cluster.PartitionFigures;
 
@@ -23,7 +23,7 @@ final class GroupTables {
         byTopic =
                 shown.stream()
                         .sorted(Comparator.comparing(LogInfo::getName, PartitionFigures.ORDER))
-                        .collect(Collectors.groupingBy(log -> Topics.ofLog(log.getName())));
+                        .collect(Collectors.groupingBy(log -> PartitionNames.topic(log.getName())));
     }
 
     GroupLag lag(GroupInfo group) {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import proglog.cli.terminal.CommandContext;
 import proglog.grpc.cli.LogConnection;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 
 /// The options of a command that is about one log or one topic of a cluster. The values of a
 /// partition come and go as envelopes. Not thread-safe.
@@ -69,7 +69,7 @@ public class LogOptions extends ServerOptions {
         log.or(() -> topic).ifPresent(cluster::watch);
         ClusterConnection named = log.map(cluster::named).orElse(cluster);
         try {
-            topic.filter(Topics::isName)
+            topic.filter(PartitionNames::isTopic)
                     .ifPresent(name -> TopicNames.require(cluster.cluster().logs(), name));
             log.flatMap(name -> Partitions.of(cluster.cluster().logs(), name))
                     .ifPresent(all ->

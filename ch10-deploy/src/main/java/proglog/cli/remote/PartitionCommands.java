@@ -14,7 +14,7 @@ import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.text.ShellCommand;
 import proglog.text.StandardOutput;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 
 /// The commands of `proglog log` that manage single partitions.
 public final class PartitionCommands {
@@ -63,7 +63,8 @@ public final class PartitionCommands {
         final int run(ClusterConnection cluster) throws IOException {
             cluster.watch(name);
             Partitions.of(cluster.cluster().logs(), name)
-                    .ifPresent(all -> note(all.notice(forOtherPartitions(Topics.ofLog(name)))));
+                    .ifPresent(all ->
+                            note(all.notice(forOtherPartitions(PartitionNames.topic(name)))));
             run(cluster.cluster().logs(), name);
             report(cluster.cluster(), name);
             StandardOutput.requireWritten(out());

@@ -8,7 +8,7 @@ import proglog.grpc.NotPermittedException;
 import proglog.loadbalance.Logs;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 
 /// The partitions of a topic that has several, for a command that acts on one of them. Immutable.
 ///
@@ -23,8 +23,8 @@ record Partitions(String log, int count) {
     }
 
     static Optional<Partitions> of(ListLogsResponse all, String log) {
-        String topic = Topics.ofLog(log);
-        List<LogInfo> partitions = Topics.isName(topic) ? in(all, topic) : List.of();
+        String topic = PartitionNames.topic(log);
+        List<LogInfo> partitions = PartitionNames.isTopic(topic) ? in(all, topic) : List.of();
         return Optional.of(new Partitions(log, partitions.size()))
                 .filter(found -> found.count > 1 && found.has(log));
     }
@@ -41,7 +41,7 @@ record Partitions(String log, int count) {
     /// The partitions of `topic` among `all` logs.
     static List<LogInfo> in(ListLogsResponse all, String topic) {
         return all.getLogsList().stream()
-                .filter(log -> Topics.ofLog(log.getName()).equals(topic))
+                .filter(log -> PartitionNames.topic(log.getName()).equals(topic))
                 .toList();
     }
 
@@ -50,7 +50,8 @@ record Partitions(String log, int count) {
     }
 
     private boolean has(String name) {
-        return IntStream.range(0, count).anyMatch(i -> name(Topics.ofLog(log), i).equals(name));
+        return IntStream.range(0, count)
+                .anyMatch(i -> name(PartitionNames.topic(log), i).equals(name));
     }
 
     /// A notice for each topic of which `logs` names only some partitions.
@@ -63,12 +64,13 @@ record Partitions(String log, int count) {
     }
 
     private boolean areAllIn(Collection<String> logs) {
-        return IntStream.range(0, count).allMatch(i -> logs.contains(name(Topics.ofLog(log), i)));
+        return IntStream.range(0, count)
+                .allMatch(i -> logs.contains(name(PartitionNames.topic(log), i)));
     }
 
     /// What to tell the user, with `advice` on how to reach the others.
     String notice(String advice) {
-        String topic = Topics.ofLog(log);
+        String topic = PartitionNames.topic(log);
         return "'%s' is only one of %s partitions (%s, %s%s); for the others, %s"
                 .formatted(
                         log,

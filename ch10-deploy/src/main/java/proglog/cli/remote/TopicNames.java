@@ -17,7 +17,7 @@ import proglog.loadbalance.Logs;
 import proglog.logs.v1.ListLogsResponse;
 import proglog.logs.v1.LogInfo;
 import proglog.text.ShellCommand;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 
 /// The arguments that name the topics of a command.
 class TopicNames {
@@ -45,12 +45,12 @@ class TopicNames {
     }
 
     void check(String name) {
-        if (Topics.isName(name)) {
+        if (PartitionNames.isTopic(name)) {
             return;
         }
         String topic = name.replaceFirst(":\\d+$", "");
         throw new IllegalArgumentException(
-                Topics.isName(topic)
+                PartitionNames.isTopic(topic)
                         ? "'%s' is one partition of the topic '%s': name the topic, or use ./proglog log"
                                 .formatted(name, topic)
                         : "'%s' is not a valid topic name: use 1 to 249 letters, digits, dots, hyphens and underscores"
@@ -91,7 +91,10 @@ class TopicNames {
     }
 
     private static List<String> topics(ListLogsResponse all) {
-        return all.getLogsList().stream().map(LogInfo::getName).filter(Topics::isName).toList();
+        return all.getLogsList().stream()
+                .map(LogInfo::getName)
+                .filter(PartitionNames::isTopic)
+                .toList();
     }
 
     /// The arguments that choose among the topics that exist.
@@ -131,7 +134,9 @@ class TopicNames {
             Map<String, List<LogInfo>> topics = new LinkedHashMap<>();
             Map<String, List<LogInfo>> byTopic =
                     all.getLogsList().stream()
-                            .collect(Collectors.groupingBy(log -> Topics.ofLog(log.getName())));
+                            .collect(
+                                    Collectors.groupingBy(
+                                            log -> PartitionNames.topic(log.getName())));
             chosen.forEach(topic -> topics.put(topic, byTopic.getOrDefault(topic, List.of())));
             return topics;
         }

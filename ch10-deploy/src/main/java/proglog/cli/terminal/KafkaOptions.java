@@ -3,7 +3,7 @@ package proglog.cli.terminal;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 
 /// What takes the place of the options of Kafka's tools.
 final class KafkaOptions {
@@ -46,7 +46,7 @@ final class KafkaOptions {
         }
         List<String> files = command.positionalParameters().getFirst().originalStringValues();
         return files.size() == 1
-                        && Topics.isName(files.getFirst())
+                        && PartitionNames.isTopic(files.getFirst())
                         && reason.equals("no file " + files.getFirst())
                 ? hintForArgument(files.getFirst(), command)
                 : Optional.empty();

@@ -17,7 +17,10 @@ import proglog.kafka.network.Brokers;
 import proglog.kafka.network.Listeners;
 import proglog.kafka.protocol.DevAdvice;
 import proglog.kafka.protocol.ServedVersions;
-import proglog.topics.Topics;
+import proglog.topics.ConfigRepository;
+import proglog.topics.Expiry;
+import proglog.topics.MetadataCache;
+import proglog.topics.Transactions;
 import proglog.topics.catalogue.BrokerSettings;
 import proglog.topics.catalogue.TopicSetting;
 import proglog.topics.v1.PartitionEntry;
@@ -27,7 +30,13 @@ import proglog.topics.v1.ReplicaEntry;
 /// changed. Thread-safe.
 ///
 /// @param autoCreated the partitions of a topic that is created on first use, or 0
-public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) {
+record BrokerConfig(
+        MetadataCache metadata,
+        ConfigRepository configs,
+        Transactions transactions,
+        Expiry expiry,
+        int autoCreated,
+        Listeners listeners) {
 
     private static final String PARTITIONS = "num.partitions";
     private static final Pattern ONLY_OF_TOPICS =
@@ -40,8 +49,7 @@ public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) 
 
     /// The partitions of a topic whose creator does not say. Without `num.partitions`, they are
     /// those of a topic that is created on first use.
-    public static int partitions(Topics topics, int autoCreated) {
-        BrokerSettings settings = topics.brokerSettings();
+    static int partitions(BrokerSettings settings, int autoCreated) {
         return settings.given().containsKey(PARTITIONS)
                 ? settings.number(PARTITIONS)
                 : Math.max(1, autoCreated);
@@ -56,8 +64,8 @@ public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) 
 
     /// All settings, by name. As in Kafka, a broker describes only itself.
     List<DescribeConfigsResourceResult> describe(String broker, boolean withSynonyms) {
-        Brokers brokers = Brokers.of(topics);
-        int id = brokers.id(topics.self());
+        Brokers brokers = Brokers.of(metadata);
+        int id = brokers.id(metadata.self());
         if (!broker.equals(String.valueOf(id))) {
             throw Errors.INVALID_REQUEST.exception(
                     "this is the broker %s; ask each broker for its own settings".formatted(id));
@@ -72,7 +80,7 @@ public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) 
 
     // Those that are no default of a topic are numbers.
     private Stream<DescribeConfigsResourceResult> given() {
-        return topics.brokerSettings().given().entrySet().stream()
+        return configs.brokerSettings().given().entrySet().stream()
                 .map(one ->
                         setting(one.getKey(), one.getValue(), aboutGiven())
                                 .setConfigType(ConfigType.INT.id()));
@@ -84,7 +92,7 @@ public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) 
     }
 
     private Stream<DescribeConfigsResourceResult> own(Brokers brokers, int replicas) {
-        int id = brokers.id(topics.self());
+        int id = brokers.id(metadata.self());
         String autoCreate =
                 DevAdvice.choose(
                         "Set by the KAFKA_ variable of this name.", "Set by kafka-auto-create.");
@@ -95,7 +103,7 @@ public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) 
                         true,
                         "A preferred replica leads once it is in sync."),
                 setting("broker.id", id, "The same as node.id."),
-                setting("broker.rack", "", "Set by zone.").setValue(brokers.rack(topics.self())),
+                setting("broker.rack", "", "Set by zone.").setValue(brokers.rack(metadata.self())),
                 setting("default.replication.factor", replicas, "Applies to every topic."),
                 setting("delete.topic.enable", true, "Requires the manage permission."),
                 setting(
@@ -103,8 +111,11 @@ public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) 
                         ServedVersions.KAFKA_RELEASE,
                         "This is Proglog. It has at least this release's version of each request"
                                 + " that it serves."),
-                setting("node.id", id, "The id of the node " + topics.self() + "."),
-                setting(PARTITIONS, partitions(topics, autoCreated), aboutGiven()),
+                setting("node.id", id, "The id of the node " + metadata.self() + "."),
+                setting(
+                        PARTITIONS,
+                        partitions(configs.brokerSettings(), autoCreated),
+                        aboutGiven()),
                 offsetsRetention(),
                 setting(
                         "offsets.topic.replication.factor",
@@ -112,7 +123,7 @@ public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) 
                         "Of the partition kafka:groups."),
                 setting(
                         "transaction.max.timeout.ms",
-                        Math.toIntExact(topics.transactions().maxTimeout().toMillis()),
+                        Math.toIntExact(transactions.maxTimeout().toMillis()),
                         DevAdvice.choose(
                                 "Set by the KAFKA_ variable of this name.",
                                 "Set by transaction-max-timeout.")));
@@ -120,7 +131,7 @@ public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) 
 
     // Kafka has no value for an unlimited retention, and tools expect a positive number.
     private DescribeConfigsResourceResult offsetsRetention() {
-        int minutes = Math.toIntExact(topics.expiry().offsetsRetention().time().toMinutes());
+        int minutes = Math.toIntExact(expiry.offsetsRetention().time().toMinutes());
         String about =
                 DevAdvice.choose(
                         "Set by the KAFKA_ variable of this name.", "Set by offsets-retention.");
@@ -148,11 +159,11 @@ public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) 
 
     // What a new topic would show.
     private Stream<DescribeConfigsResourceResult> defaults(int replicas) {
-        PartitionEntry.Builder partition = topics.usual().toBuilder();
+        PartitionEntry.Builder partition = configs.usual().toBuilder();
         Stream.generate(ReplicaEntry::getDefaultInstance)
                 .limit(replicas)
                 .forEach(partition::addCopies);
-        return topics.settings(partition.build()).stream()
+        return configs.settings(partition.build()).stream()
                 .filter(BrokerConfig::hasDefaultOf)
                 .map(one ->
                         setting(
@@ -161,7 +172,7 @@ public record BrokerConfig(Topics topics, int autoCreated, Listeners listeners) 
                                         "The default of a topic's " + one.name() + ".")
                                 .setConfigType(ConfigType.valueOf(one.type()).id())
                                 .setConfigSource(
-                                        source(one.brokerName(), topics.brokerSettings()).id()));
+                                        source(one.brokerName(), configs.brokerSettings()).id()));
     }
 
     private static DescribeConfigsResourceResult setting(String name, Object value, String about) {

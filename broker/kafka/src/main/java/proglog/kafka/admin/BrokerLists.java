@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.kafka.network.Brokers;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.ReplicaEntry;
 
@@ -39,7 +39,7 @@ record BrokerLists(Brokers brokers) {
     List<String> nodes(List<Integer> ids, PartitionEntry partition) {
         List<String> known =
                 Stream.concat(
-                                brokers.nodes().stream().map(Topics.Broker::name),
+                                brokers.nodes().stream().map(MetadataCache.Broker::name),
                                 partition.getCopiesList().stream().map(ReplicaEntry::getNode))
                         .distinct()
                         .toList();

@@ -30,13 +30,15 @@ import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Operations;
 import proglog.topics.ClusterAdmin;
-import proglog.topics.Topics;
+import proglog.topics.LocalReplicas;
+import proglog.topics.MetadataCache;
 import proglog.topics.access.Need;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.Quorum;
 
 /// Describes the brokers, this node's disk and the metadata quorum. Thread-safe.
-record ClusterApi(Topics topics, String clusterId) {
+record ClusterApi(
+        MetadataCache metadata, LocalReplicas replicas, ClusterAdmin admin, String clusterId) {
 
     private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final short QUORUM_NODES_FROM = 2;
@@ -49,12 +51,12 @@ record ClusterApi(Topics topics, String clusterId) {
                     "Proglog has no separate controllers: use --bootstrap-server or"
                             + " bootstrap.servers");
         }
-        Brokers brokers = Brokers.of(topics, arrival);
+        Brokers brokers = Brokers.of(metadata, arrival);
         var response =
                 new DescribeClusterResponseData()
                         .setClusterId(clusterId)
-                        .setControllerId(brokers.id(topics.self()));
-        for (Topics.Broker broker : brokers.nodes()) {
+                        .setControllerId(brokers.id(metadata.self()));
+        for (MetadataCache.Broker broker : brokers.nodes()) {
             boolean isFenced = !brokers.listed().contains(broker);
             if (!broker.address().isEmpty() && (!isFenced || request.includeFencedBrokers())) {
                 HostPort address = HostPort.parse(broker.address());
@@ -75,7 +77,7 @@ record ClusterApi(Topics topics, String clusterId) {
 
     DescribeLogDirsResponseData logDirs(DescribeLogDirsRequestData request, Caller caller) {
         caller.require(Need.SEE_CLUSTER);
-        File directory = topics.admin().directory().toFile();
+        File directory = replicas.directory().toFile();
         var result =
                 new DescribeLogDirsResult()
                         .setLogDir(directory.getPath())
@@ -84,30 +86,29 @@ record ClusterApi(Topics topics, String clusterId) {
         var selected =
                 PartitionSelection.of(
                         request.topics(), one -> one.topic(), one -> one.partitions());
-        selected.resolve(topics, caller)
+        selected.resolve(metadata, caller)
                 .forEach((topic, partitions) -> {
-                    var replicas =
+                    var described =
                             partitions.stream()
                                     .flatMap(index -> replica(topic, index).stream())
                                     .toList();
-                    if (!replicas.isEmpty()
+                    if (!described.isEmpty()
                             && (caller.has(Need.LIST_EVERYTHING) || caller.sees(topic))) {
                         result.topics()
                                 .add(
                                         new DescribeLogDirsTopic()
                                                 .setName(topic)
-                                                .setPartitions(replicas));
+                                                .setPartitions(described));
                     }
                 });
         return new DescribeLogDirsResponseData().setResults(List.of(result));
     }
 
     private Optional<DescribeLogDirsPartition> replica(String topic, int index) {
-        ClusterAdmin admin = topics.admin();
-        Optional<PartitionEntry> partition = topics.partition(topic, index);
+        Optional<PartitionEntry> partition = metadata.partition(topic, index);
         long end = partition.map(admin::leaderEnd).orElse(0L);
         return partition
-                .flatMap(admin::replica)
+                .flatMap(replicas::replica)
                 .map(replica ->
                         new DescribeLogDirsPartition()
                                 .setPartitionIndex(index)
@@ -128,8 +129,7 @@ record ClusterApi(Topics topics, String clusterId) {
                         .setTopicName(Topic.CLUSTER_METADATA_TOPIC_NAME);
         ApiError error =
                 KafkaErrors.ofPartition(() ->
-                        topic.partitions()
-                                .add(described(topics.admin().quorum(Deadline.after(ELECTION)))));
+                        topic.partitions().add(described(admin.quorum(Deadline.after(ELECTION)))));
         return new DescribeQuorumResponseData()
                 .setTopics(List.of(topic))
                 .setNodes(version < QUORUM_NODES_FROM ? new NodeCollection() : endpoints(arrival))
@@ -139,7 +139,7 @@ record ClusterApi(Topics topics, String clusterId) {
 
     private NodeCollection endpoints(Arrival arrival) {
         NodeCollection nodes = new NodeCollection();
-        for (Topics.Broker broker : Brokers.of(topics, arrival).nodes()) {
+        for (MetadataCache.Broker broker : Brokers.of(metadata, arrival).nodes()) {
             var node = new DescribeQuorumResponseData.Node().setNodeId(broker.id());
             HostPort.find(broker.address())
                     .ifPresent(address ->
@@ -156,7 +156,7 @@ record ClusterApi(Topics topics, String clusterId) {
 
     // Raft counts entries from 1 and Kafka from 0, so a last index equals an end offset.
     private DescribeQuorumResponseData.PartitionData described(Quorum quorum) {
-        Brokers brokers = Brokers.of(topics);
+        Brokers brokers = Brokers.of(metadata);
         List<ReplicaState> voters = new ArrayList<>();
         quorum.getLastIndexesMap()
                 .forEach((name, last) ->

@@ -27,20 +27,22 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.ListConfigResourcesRequest;
 import proglog.Deadline;
-import proglog.kafka.network.Listeners;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Repeats;
+import proglog.topics.ClusterAdmin;
+import proglog.topics.ConfigRepository;
+import proglog.topics.MetadataCache;
 import proglog.topics.TopicBatch;
-import proglog.topics.Topics;
 import proglog.topics.access.Need;
 import proglog.topics.catalogue.TopicSetting;
 import proglog.topics.v1.PartitionEntry;
 
 /// Shows and changes a [TopicConfig] or a [GroupConfig], and shows the [BrokerConfig]. Thread-safe.
 ///
-/// @param autoCreated the partitions of a topic that is created on first use, or 0
-public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
+/// @param broker describes this node's own settings
+record ConfigsApi(
+        MetadataCache metadata, ConfigRepository configs, ClusterAdmin admin, BrokerConfig broker) {
 
     private static final byte TOPIC = ConfigResource.Type.TOPIC.id();
     private static final byte BROKER = ConfigResource.Type.BROKER.id();
@@ -59,9 +61,9 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         }
     }
 
-    public DescribeConfigsResponseData describe(DescribeConfigsRequestData request, Caller caller) {
+    DescribeConfigsResponseData describe(DescribeConfigsRequestData request, Caller caller) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
-        var once = new FutureTask<>(() -> KafkaErrors.requireCurrent(topics), true);
+        var once = new FutureTask<>(() -> KafkaErrors.requireCurrent(metadata), true);
         Runnable refresh =
                 () -> {
                     once.run();
@@ -95,7 +97,8 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         List<String> wanted = Objects.requireNonNullElse(resource.configurationKeys(), List.of());
         if (resource.resourceType() == GROUP) {
             caller.require(Need.SEE_GROUP_SETTINGS, resource.resourceName());
-            GroupConfig group = new GroupConfig(topics, resource.resourceName());
+            GroupConfig group =
+                    new GroupConfig(metadata, configs.brokerSettings(), resource.resourceName());
             refresh.run();
             group.describe(withSynonyms).stream()
                     .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
@@ -105,10 +108,9 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         }
         // Without a name, it asks for what has been changed on all brokers.
         if (resource.resourceType() == BROKER && !resource.resourceName().isEmpty()) {
-            new BrokerConfig(topics, autoCreated, listeners)
-                    .describe(resource.resourceName(), withSynonyms).stream()
-                            .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
-                            .forEach(result.configs()::add);
+            broker.describe(resource.resourceName(), withSynonyms).stream()
+                    .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
+                    .forEach(result.configs()::add);
         }
         if (resource.resourceType() != TOPIC) {
             return;
@@ -116,7 +118,9 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         caller.require(Need.SEE_TOPIC_SETTINGS, resource.resourceName());
         TopicsApi.requireName(resource.resourceName());
         refresh.run();
-        topics.settings(KafkaErrors.partitions(topics, resource.resourceName()).getFirst()).stream()
+        configs
+                .settings(KafkaErrors.partitions(metadata, resource.resourceName()).getFirst())
+                .stream()
                 .filter(one -> wanted.isEmpty() || wanted.contains(one.name()))
                 .forEach(one ->
                         result.configs()
@@ -124,12 +128,12 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
                                         TopicConfig.described(
                                                 one,
                                                 ConfigSource.TOPIC_CONFIG,
-                                                topics.brokerSettings(),
+                                                configs.brokerSettings(),
                                                 withSynonyms)));
     }
 
     /// Lists the topics, the brokers, and the groups that have settings.
-    public ListConfigResourcesResponseData list(ListConfigResourcesRequest request, Caller caller) {
+    ListConfigResourcesResponseData list(ListConfigResourcesRequest request, Caller caller) {
         caller.require(Need.SEE_BROKER_SETTINGS);
         List<Byte> types = request.data().resourceTypes();
         if (!request.supportedResourceTypes().containsAll(types)) {
@@ -137,7 +141,7 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         }
         // The request has no error that a client would retry, so a node responds with what it
         // knows.
-        var _ = KafkaErrors.ofTopic(() -> KafkaErrors.requireCurrent(topics));
+        var _ = KafkaErrors.ofTopic(() -> KafkaErrors.requireCurrent(metadata));
         var response = new ListConfigResourcesResponseData();
         for (byte type : types.isEmpty() ? request.supportedResourceTypes() : Set.copyOf(types)) {
             names(type)
@@ -153,16 +157,16 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
 
     private Stream<String> names(byte type) {
         return switch (ConfigResource.Type.forId(type)) {
-            case TOPIC -> topics.all().keySet().stream();
-            case GROUP -> topics.catalogue().getRegistry().getGroupsMap().keySet().stream();
+            case TOPIC -> metadata.all().keySet().stream();
+            case GROUP -> metadata.catalogue().getRegistry().getGroupsMap().keySet().stream();
             case BROKER, BROKER_LOGGER ->
-                    topics.brokers().stream().map(broker -> String.valueOf(broker.id()));
+                    metadata.brokers().stream().map(one -> String.valueOf(one.id()));
             case CLIENT_METRICS, UNKNOWN -> Stream.empty();
         };
     }
 
     /// The older request, after which what it does not name has its default.
-    public AlterConfigsResponseData replace(AlterConfigsRequestData request, Caller caller) {
+    AlterConfigsResponseData replace(AlterConfigsRequestData request, Caller caller) {
         var resources = request.resources().stream().map(ConfigsApi::replacement).toList();
         var response = new AlterConfigsResponseData();
         for (var result : alter(resources, request.validateOnly(), caller)) {
@@ -187,7 +191,7 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         return new Alteration(resource, operations, /* resetsOthers= */ true);
     }
 
-    public IncrementalAlterConfigsResponseData alter(
+    IncrementalAlterConfigsResponseData alter(
             IncrementalAlterConfigsRequestData request, Caller caller) {
         List<Alteration> resources = new ArrayList<>();
         for (var one : request.resources()) {
@@ -202,7 +206,7 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
             List<Alteration> all, boolean validateOnly, Caller caller) {
         List<AlterConfigsResourceResponse> results = new ArrayList<>();
         var repeats = new Repeats<>("resource", all.stream().map(Alteration::resource));
-        TopicBatch batch = topics.admin().batch(validateOnly);
+        TopicBatch batch = admin.batch(validateOnly);
         Items items = new Items();
         for (Alteration one : all) {
             var result = new AlterConfigsResourceResponse().setResourceType(one.resource().type());
@@ -223,7 +227,8 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         repeats.requireOnce(resource);
         if (resource.type() == GROUP) {
             caller.require(Need.CONFIGURE_GROUP, resource.name());
-            return new GroupConfig(topics, resource.name()).change(change::applyTo, batch, caller);
+            return new GroupConfig(metadata, configs.brokerSettings(), resource.name())
+                    .change(change::applyTo, batch, caller);
         }
         if (resource.type() != TOPIC) {
             caller.require(Need.CONFIGURE_BROKER);
@@ -239,7 +244,7 @@ public record ConfigsApi(Topics topics, int autoCreated, Listeners listeners) {
         TopicsApi.requireName(resource.name());
         caller.require(Need.CONFIGURE_TOPIC, resource.name());
         batch.refresh();
-        PartitionEntry first = KafkaErrors.partitions(topics, resource.name()).getFirst();
-        return batch.configure(first, chosen -> change.applyTo(chosen, topics.settings(first)));
+        PartitionEntry first = KafkaErrors.partitions(metadata, resource.name()).getFirst();
+        return batch.configure(first, chosen -> change.applyTo(chosen, configs.settings(first)));
     }
 }

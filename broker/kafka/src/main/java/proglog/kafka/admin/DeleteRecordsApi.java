@@ -13,14 +13,15 @@ import proglog.kafka.network.RequestParts;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
-import proglog.topics.Topics;
+import proglog.topics.LocalReplicas;
+import proglog.topics.MetadataCache;
 import proglog.topics.access.Need;
 import proglog.topics.partition.Partition;
 
 /// Trims partitions, as Kafka Streams does with its repartition topics. Thread-safe.
-public record DeleteRecordsApi(Topics topics) {
+record DeleteRecordsApi(MetadataCache metadata, LocalReplicas replicas) {
 
-    public DeleteRecordsResponseData delete(DeleteRecordsRequestData request, Caller caller) {
+    DeleteRecordsResponseData delete(DeleteRecordsRequestData request, Caller caller) {
         Deadline deadline =
                 Deadline.after(
                         Duration.ofMillis(
@@ -39,7 +40,11 @@ public record DeleteRecordsApi(Topics topics) {
                         () -> {
                             caller.require(Need.DELETE_RECORDS, topic.name());
                             Partition partition =
-                                    KafkaErrors.led(topics, topic.name(), wanted.partitionIndex());
+                                    KafkaErrors.led(
+                                            metadata,
+                                            replicas,
+                                            topic.name(),
+                                            wanted.partitionIndex());
                             result.setLowWatermark(trim(partition, wanted.offset(), deadline));
                         },
                         error -> result.setErrorCode(error.error().code()));

@@ -12,13 +12,14 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 import proglog.kafka.groups.GroupSetting;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.Limits;
+import proglog.topics.MetadataCache;
 import proglog.topics.TopicBatch;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.BrokerSettings;
 import proglog.topics.catalogue.TopicSetting;
 import proglog.topics.v1.GroupEntry;
 
 /// Shows and changes each [GroupSetting] of the group `name`, which need not exist. Thread-safe.
-record GroupConfig(Topics topics, String name) {
+record GroupConfig(MetadataCache metadata, BrokerSettings brokerSettings, String name) {
 
     GroupConfig {
         if (name.isEmpty() || name.length() > Limits.GROUP_NAME_CHARACTERS) {
@@ -33,7 +34,7 @@ record GroupConfig(Topics topics, String name) {
                         TopicConfig.described(
                                         one,
                                         ConfigSource.GROUP_CONFIG,
-                                        topics.brokerSettings(),
+                                        brokerSettings,
                                         withSynonyms)
                                 .setDocumentation(GroupSetting.named(one.name()).about))
                 .toList();
@@ -41,16 +42,16 @@ record GroupConfig(Topics topics, String name) {
 
     private List<TopicSetting> settings() {
         GroupEntry group =
-                topics.catalogue()
+                metadata.catalogue()
                         .getRegistry()
                         .getGroupsOrDefault(name, GroupEntry.getDefaultInstance());
         return Stream.of(GroupSetting.values())
                 .map(one ->
                         new TopicSetting(
                                 one.key(),
-                                String.valueOf(one.of(group, topics.brokerSettings())),
+                                String.valueOf(one.of(group, brokerSettings)),
                                 one.chosen(group).isPresent(),
-                                String.valueOf(one.usual(topics.brokerSettings())),
+                                String.valueOf(one.usual(brokerSettings)),
                                 ConfigType.INT.name(),
                                 "group." + one.key()))
                 .toList();
@@ -66,8 +67,8 @@ record GroupConfig(Topics topics, String name) {
                 caller.principal(),
                 chosen -> {
                     change.accept(chosen, settings());
-                    chosen.replaceAll((key, value) ->
-                            GroupSetting.named(key).checked(value, topics.brokerSettings()));
+                    chosen.replaceAll(
+                            (key, value) -> GroupSetting.named(key).checked(value, brokerSettings));
                 });
     }
 }

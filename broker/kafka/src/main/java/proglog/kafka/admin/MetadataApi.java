@@ -27,22 +27,29 @@ import proglog.kafka.protocol.DevAdvice;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Operations;
 import proglog.kafka.protocol.TopicIds;
+import proglog.topics.ClusterAdmin;
+import proglog.topics.MetadataCache;
 import proglog.topics.TopicBatch;
-import proglog.topics.Topics;
 import proglog.topics.access.Need;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.v1.PartitionEntry;
 
 /// Tells clients the brokers, the topics, and the leaders of partitions. Thread-safe.
 ///
 /// @param autoCreated the partitions of a topic that is created because a client names it, or 0
-public record MetadataApi(Topics topics, TopicIds ids, int autoCreated, String clusterId) {
+public record MetadataApi(
+        MetadataCache metadata,
+        ClusterAdmin admin,
+        TopicIds ids,
+        int autoCreated,
+        String clusterId) {
 
     private static final String NOT_CREATED = "the topic '%s' is not created on first use: %s";
     private static final short NAME_MAY_LACK_FROM = 12;
 
     // Every node takes changes of topics, so each names itself as the controller.
     public MetadataResponseData describe(MetadataRequest request, Caller caller, Arrival arrival) {
-        TopicView view = TopicView.refresh(topics, caller);
+        TopicView view = TopicView.refresh(metadata, caller);
         List<MetadataRequestTopic> wanted =
                 request.isAllTopics()
                         ? view.names().stream()
@@ -58,15 +65,15 @@ public record MetadataApi(Topics topics, TopicIds ids, int autoCreated, String c
                         ? createMissing(wanted, caller, leaders)
                         : Map.of();
         view.awaitFirstLeaders(wanted.stream().flatMap(this::name).toList(), leaders);
-        Brokers brokers = Brokers.of(topics, arrival);
+        Brokers brokers = Brokers.of(metadata, arrival);
         MetadataResponseData response =
                 new MetadataResponseData()
                         .setClusterId(clusterId)
-                        .setControllerId(brokers.id(topics.self()));
+                        .setControllerId(brokers.id(metadata.self()));
         if (request.data().includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(Operations.onCluster(caller));
         }
-        for (Topics.Broker broker : brokers.listed()) {
+        for (MetadataCache.Broker broker : brokers.listed()) {
             HostPort address = HostPort.parse(broker.address());
             response.brokers()
                     .add(
@@ -125,7 +132,9 @@ public record MetadataApi(Topics topics, TopicIds ids, int autoCreated, String c
         List<String> missing =
                 wanted.stream()
                         .map(MetadataRequestTopic::name)
-                        .filter(name -> Topics.isName(name) && topics.partition(name, 0).isEmpty())
+                        .filter(name ->
+                                PartitionNames.isTopic(name)
+                                        && metadata.partition(name, 0).isEmpty())
                         .filter(caller::sees)
                         .toList();
         if (autoCreated == 0) {
@@ -147,7 +156,7 @@ public record MetadataApi(Topics topics, TopicIds ids, int autoCreated, String c
     }
 
     private Map<String, Errors> create(List<String> missing, Caller caller, Deadline leaders) {
-        TopicBatch batch = topics.admin().batch(false, Deadline.never(), Optional.of(leaders));
+        TopicBatch batch = admin.batch(false, Deadline.never(), Optional.of(leaders));
         Map<String, Errors> errors = new HashMap<>();
         Items items = new Items();
         for (String topic : missing) {

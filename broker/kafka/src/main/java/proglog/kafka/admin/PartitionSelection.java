@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import proglog.kafka.protocol.Caller;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
 import proglog.topics.access.Need;
 
 /// The partitions that an admin request names, each once. Immutable.
@@ -37,12 +37,12 @@ record PartitionSelection(Optional<Map<String, Set<Integer>>> named) {
 
     /// The named partitions, which are not authorized yet and may not exist; or else all partitions
     /// that `caller` may see.
-    Map<String, Set<Integer>> resolve(Topics topics, Caller caller) {
+    Map<String, Set<Integer>> resolve(MetadataCache metadata, Caller caller) {
         if (named.isPresent()) {
             return named.get();
         }
         Map<String, Set<Integer>> all = new LinkedHashMap<>();
-        topics.all()
+        metadata.all()
                 .forEach((topic, partitions) ->
                         all.put(
                                 topic,

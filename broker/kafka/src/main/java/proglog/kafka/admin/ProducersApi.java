@@ -15,12 +15,13 @@ import proglog.OffsetRange;
 import proglog.kafka.fetch.Envelopes;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
-import proglog.topics.Topics;
+import proglog.topics.LocalReplicas;
+import proglog.topics.MetadataCache;
 import proglog.topics.access.Need;
 import proglog.topics.partition.Partition;
 
 /// Lists the idempotent producers of the partitions of which this node has a replica. Thread-safe.
-record ProducersApi(Topics topics) {
+record ProducersApi(MetadataCache metadata, LocalReplicas replicas) {
 
     // Each timestamp costs a read. After this time, a response leaves the remaining ones unknown.
     private static final Duration READING = Duration.ofSeconds(5);
@@ -31,7 +32,7 @@ record ProducersApi(Topics topics) {
         var selected =
                 PartitionSelection.of(
                         request.topics(), one -> one.name(), one -> one.partitionIndexes());
-        for (var topic : selected.resolve(topics, caller).entrySet()) {
+        for (var topic : selected.resolve(metadata, caller).entrySet()) {
             var ofTopic = new DescribeProducersResponseData.TopicResponse().setName(topic.getKey());
             response.topics().add(ofTopic);
             for (int index : topic.getValue()) {
@@ -52,9 +53,9 @@ record ProducersApi(Topics topics) {
     }
 
     private Partition replica(String topic, int index) {
-        return topics.partition(topic, index)
-                .flatMap(topics.admin()::open)
-                .orElseGet(() -> KafkaErrors.led(topics, topic, index));
+        return metadata.partition(topic, index)
+                .flatMap(replicas::open)
+                .orElseGet(() -> KafkaErrors.led(metadata, replicas, topic, index));
     }
 
     // Kafka shows a coordinator's epoch once a marker has brought one, and tools pass it to an

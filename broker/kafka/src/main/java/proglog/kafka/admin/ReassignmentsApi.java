@@ -21,13 +21,15 @@ import proglog.kafka.network.Brokers;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
+import proglog.topics.ClusterAdmin;
+import proglog.topics.LocalReplicas;
+import proglog.topics.MetadataCache;
 import proglog.topics.TopicBatch;
-import proglog.topics.Topics;
 import proglog.topics.access.Need;
 import proglog.topics.v1.PartitionEntry;
 
 /// Begins and cancels the moves of replicas that a client asks for. Thread-safe.
-record ReassignmentsApi(Topics topics) {
+record ReassignmentsApi(MetadataCache metadata, LocalReplicas replicas, ClusterAdmin admin) {
 
     /// As in Kafka, each partition has a result of its own, and the response waits for no move.
     AlterPartitionReassignmentsResponseData alter(
@@ -40,7 +42,7 @@ record ReassignmentsApi(Topics topics) {
                                         request.timeoutMs(),
                                         Limits.PATIENCE.toMillis(),
                                         Limits.IDLE.toMillis())));
-        TopicBatch batch = topics.admin().batch(false, deadline, Optional.empty());
+        TopicBatch batch = admin.batch(false, deadline, Optional.empty());
         ApiError stale = KafkaErrors.ofTopic(batch::refresh);
         if (stale.isFailure()) {
             throw stale.exception();
@@ -71,7 +73,7 @@ record ReassignmentsApi(Topics topics) {
 
     private PartitionEntry managed(String topic, int index, Caller caller) {
         caller.require(Need.MOVE_TOPIC, topic);
-        return topics.partition(topic, index)
+        return metadata.partition(topic, index)
                 .orElseThrow(Errors.UNKNOWN_TOPIC_OR_PARTITION::exception);
     }
 
@@ -84,7 +86,7 @@ record ReassignmentsApi(Topics topics) {
             return batch.cancelReassignment(partition);
         }
         List<String> nodes =
-                new BrokerLists(Brokers.of(topics)).nodes(wanted.replicas(), partition);
+                new BrokerLists(Brokers.of(metadata)).nodes(wanted.replicas(), partition);
         long present =
                 partition.getCopiesList().stream().filter(one -> !one.getIsLeaving()).count();
         if (!mayResize && nodes.size() != present) {
@@ -123,12 +125,12 @@ record ReassignmentsApi(Topics topics) {
     }
 
     private void requireIn(String directory, PartitionEntry partition) {
-        Path own = topics.admin().directory();
+        Path own = replicas.directory();
         if (!own.toString().equals(directory)) {
             throw Errors.LOG_DIR_NOT_FOUND.exception("this node's only log directory is " + own);
         }
         if (partition.getCopiesList().stream()
-                .noneMatch(one -> one.getNode().equals(topics.self()))) {
+                .noneMatch(one -> one.getNode().equals(metadata.self()))) {
             throw Errors.REPLICA_NOT_AVAILABLE.exception(); // which the tool retries
         }
     }

@@ -24,14 +24,15 @@ import proglog.kafka.protocol.Limits;
 import proglog.loadbalance.FanOut;
 import proglog.text.ShellCommand;
 import proglog.text.VisibleText;
-import proglog.topics.Topics;
+import proglog.topics.ClusterAdmin;
+import proglog.topics.MetadataCache;
 import proglog.topics.access.Need;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.ReplicaEntry;
 import proglog.topics.v1.ReplicaEntry.Phase;
 
 /// Elects preferred leaders, and lists the replicas that are being moved. Thread-safe.
-record ReplicasApi(Topics topics) {
+record ReplicasApi(MetadataCache metadata, ClusterAdmin admin) {
 
     private static final Duration POLL_PERIOD = Duration.ofMillis(20);
 
@@ -46,13 +47,13 @@ record ReplicasApi(Topics topics) {
             throw Errors.INVALID_REQUEST.exception(
                     "the election type must be preferred or unclean");
         }
-        KafkaErrors.requireCurrent(topics);
+        KafkaErrors.requireCurrent(metadata);
         var selected =
                 PartitionSelection.of(
                         request.topicPartitions(), one -> one.topic(), one -> one.partitions());
         var response = new ElectLeadersResponseData();
         List<Election> needed = new ArrayList<>();
-        for (var topic : selected.resolve(topics, caller).entrySet()) {
+        for (var topic : selected.resolve(metadata, caller).entrySet()) {
             var ofTopic = new ReplicaElectionResult().setTopic(topic.getKey());
             response.replicaElectionResults().add(ofTopic);
             for (int index : topic.getValue()) {
@@ -81,26 +82,26 @@ record ReplicasApi(Topics topics) {
     // After the deadline, a leader is left to hand over by itself.
     private Election start(Election election, Deadline deadline) {
         if (!deadline.hasPassed()) {
-            topics.admin().electPreferredLeader(election.partition());
+            admin.electPreferredLeader(election.partition());
         }
         return election;
     }
 
     // With Kafka's words, which kafka-leader-election prints.
     private RuntimeException unknown(String topic, int index) {
-        if (!topics.seemsCurrent()) {
-            return KafkaErrors.unknown(topics);
+        if (!metadata.seemsCurrent()) {
+            return KafkaErrors.unknown(metadata);
         }
         return Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
-                topics.partition(topic, 0).isEmpty()
+                metadata.partition(topic, 0).isEmpty()
                         ? "No such topic as " + VisibleText.brief(topic)
                         : "No such partition as %s-%s".formatted(topic, index));
     }
 
     private PartitionEntry electable(String topic, int index, boolean isUnclean) {
         PartitionEntry partition =
-                topics.partition(topic, index).orElseThrow(() -> unknown(topic, index));
-        if (isUnclean ? topics.leader(partition).isPresent() : hasPreferredLeader(partition)) {
+                metadata.partition(topic, index).orElseThrow(() -> unknown(topic, index));
+        if (isUnclean ? metadata.leader(partition).isPresent() : hasPreferredLeader(partition)) {
             throw Errors.ELECTION_NOT_NEEDED.exception();
         }
         if (isUnclean) {
@@ -108,7 +109,7 @@ record ReplicasApi(Topics topics) {
                     "Proglog has no unclean election: start a majority of the replicas, or accept"
                             + " the loss of records with proglog log recover");
         }
-        if (!topics.inSync(partition).contains(preferred(partition))) {
+        if (!metadata.inSync(partition).contains(preferred(partition))) {
             throw Errors.PREFERRED_LEADER_NOT_AVAILABLE.exception(
                     "the replica on %s is not in sync; see %s"
                             .formatted(
@@ -142,7 +143,7 @@ record ReplicasApi(Topics topics) {
     }
 
     private boolean hasPreferredLeader(PartitionEntry partition) {
-        return topics.leader(partition)
+        return metadata.leader(partition)
                 .filter(leader -> leader.name().equals(preferred(partition)))
                 .isPresent();
     }
@@ -152,13 +153,13 @@ record ReplicasApi(Topics topics) {
     // it is enough to see the topics, whose metadata names the same replicas.
     ListPartitionReassignmentsResponseData reassignments(
             ListPartitionReassignmentsRequestData request, Caller caller) {
-        KafkaErrors.requireCurrent(topics);
-        Brokers brokers = Brokers.of(topics);
+        KafkaErrors.requireCurrent(metadata);
+        Brokers brokers = Brokers.of(metadata);
         var response = new ListPartitionReassignmentsResponseData().setErrorMessage(null);
         var selected =
                 PartitionSelection.of(
                         request.topics(), one -> one.name(), one -> one.partitionIndexes());
-        Map<String, Set<Integer>> wanted = selected.resolve(topics, caller);
+        Map<String, Set<Integer>> wanted = selected.resolve(metadata, caller);
         if (wanted.isEmpty() || !wanted.keySet().stream().allMatch(caller::sees)) {
             caller.require(Need.SEE_CLUSTER);
         }
@@ -168,7 +169,7 @@ record ReplicasApi(Topics topics) {
             }
             var ofTopic = new OngoingTopicReassignment().setName(topic.getKey());
             for (int index : topic.getValue()) {
-                topics.partition(topic.getKey(), index)
+                metadata.partition(topic.getKey(), index)
                         .flatMap(partition -> reassignment(partition, brokers))
                         .ifPresent(one -> ofTopic.partitions().add(one.setPartitionIndex(index)));
             }

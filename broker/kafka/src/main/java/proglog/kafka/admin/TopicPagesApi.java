@@ -19,17 +19,17 @@ import proglog.kafka.network.Brokers;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.Operations;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
 
 /// Serves DescribeTopicPartitions: the partitions of topics in the order of their names, one page
 /// for each request. Thread-safe.
-record TopicPagesApi(Topics topics) {
+record TopicPagesApi(MetadataCache metadata) {
 
     DescribeTopicPartitionsResponseData describe(
             DescribeTopicPartitionsRequestData request, Caller caller, Arrival arrival) {
         requireValidCursor(request);
         Cursor from = Objects.requireNonNullElseGet(request.cursor(), Cursor::new);
-        TopicView view = TopicView.refresh(topics, caller);
+        TopicView view = TopicView.refresh(metadata, caller);
         boolean isAll = request.topics().isEmpty();
         Map<Boolean, List<String>> byPermission =
                 (isAll ? view.names().stream() : request.topics().stream().map(TopicRequest::name))
@@ -39,7 +39,7 @@ record TopicPagesApi(Topics topics) {
                         .collect(Collectors.partitioningBy(caller::sees));
         List<String> seen = byPermission.getOrDefault(true, List.of());
         view.awaitFirstLeaders(seen, Deadline.after(TopicView.FIRST_LEADER));
-        Brokers brokers = Brokers.of(topics, arrival);
+        Brokers brokers = Brokers.of(metadata, arrival);
         var response = new DescribeTopicPartitionsResponseData();
         int room = Math.clamp(request.responsePartitionLimit(), 1, Limits.PAGE_PARTITIONS);
         for (String name : seen) {

@@ -14,7 +14,7 @@ import proglog.kafka.network.Brokers;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.TopicIds;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.ReplicaEntry;
 
@@ -22,7 +22,7 @@ import proglog.topics.v1.ReplicaEntry;
 ///
 /// @param isCurrent whether a majority has confirmed the catalogue for this request
 /// @param isUsable whether the node may respond from its catalogue all the same
-record TopicView(Topics topics, Caller caller, boolean isCurrent, boolean isUsable) {
+record TopicView(MetadataCache metadata, Caller caller, boolean isCurrent, boolean isUsable) {
 
     /// For so long a request waits for the first leaders of new partitions.
     static final Duration FIRST_LEADER = Duration.ofSeconds(2);
@@ -31,10 +31,10 @@ record TopicView(Topics topics, Caller caller, boolean isCurrent, boolean isUsab
     private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
 
-    static TopicView refresh(Topics topics, Caller caller) {
+    static TopicView refresh(MetadataCache metadata, Caller caller) {
         boolean isCurrent =
-                KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH))).isSuccess();
-        return new TopicView(topics, caller, isCurrent, isCurrent || topics.seemsCurrent());
+                KafkaErrors.ofTopic(() -> metadata.refresh(Deadline.after(REFRESH))).isSuccess();
+        return new TopicView(metadata, caller, isCurrent, isCurrent || metadata.seemsCurrent());
     }
 
     /// The sorted names of all topics that the client may see.
@@ -43,7 +43,7 @@ record TopicView(Topics topics, Caller caller, boolean isCurrent, boolean isUsab
             throw new LogUnavailableException(
                     "this node cannot list the topics, because it is partitioned or lagging");
         }
-        return topics.all().keySet().stream().filter(caller::sees).toList();
+        return metadata.all().keySet().stream().filter(caller::sees).toList();
     }
 
     /// In Kafka a partition has a leader from its creation on. Some clients reject a whole response
@@ -53,7 +53,7 @@ record TopicView(Topics topics, Caller caller, boolean isCurrent, boolean isUsab
         List<PartitionEntry> young =
                 wanted.stream()
                         .flatMap(topic ->
-                                topics.partitions(topic).stream()
+                                metadata.partitions(topic).stream()
                                         .filter(partition ->
                                                 Math.abs(now - partition.getCreatedMillis())
                                                                 < ELECTION.toMillis()
@@ -62,7 +62,7 @@ record TopicView(Topics topics, Caller caller, boolean isCurrent, boolean isUsab
         var _ =
                 deadline.poll(
                         POLL_PERIOD,
-                        () -> young.stream().allMatch(one -> topics.leader(one).isPresent()));
+                        () -> young.stream().allMatch(one -> metadata.leader(one).isPresent()));
     }
 
     /// Describes the topic `name`. Only a current catalogue can say that there is no such topic.
@@ -71,7 +71,7 @@ record TopicView(Topics topics, Caller caller, boolean isCurrent, boolean isUsab
         ApiError error =
                 KafkaErrors.ofTopic(() -> {
                     TopicsApi.requireName(name);
-                    List<PartitionEntry> partitions = topics.partitions(name);
+                    List<PartitionEntry> partitions = metadata.partitions(name);
                     caller.requireToSee(name);
                     fill(topic, partitions, Errors.UNKNOWN_TOPIC_OR_PARTITION, brokers);
                 });
@@ -116,13 +116,13 @@ record TopicView(Topics topics, Caller caller, boolean isCurrent, boolean isUsab
         MetadataResponsePartition result =
                 new MetadataResponsePartition()
                         .setReplicaNodes(replicas.stream().map(brokers::id).toList())
-                        .setIsrNodes(topics.inSync(partition).stream().map(brokers::id).toList())
+                        .setIsrNodes(metadata.inSync(partition).stream().map(brokers::id).toList())
                         .setOfflineReplicas(
                                 replicas.stream()
                                         .filter(node -> !brokers.isListed(node))
                                         .map(brokers::id)
                                         .toList());
-        Optional<Topics.Leader> leader = topics.leader(partition);
+        Optional<MetadataCache.Leader> leader = metadata.leader(partition);
         if (leader.isPresent() && brokers.isListed(leader.get().name())) {
             return result.setLeaderId(brokers.id(leader.get().name()))
                     .setLeaderEpoch((int) leader.get().term());

@@ -32,20 +32,24 @@ import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.Repeats;
 import proglog.kafka.protocol.TopicIds;
+import proglog.topics.ClusterAdmin;
+import proglog.topics.ConfigRepository;
+import proglog.topics.MetadataCache;
 import proglog.topics.TopicBatch;
-import proglog.topics.Topics;
 import proglog.topics.access.Need;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.v1.PartitionEntry;
 
 /// Creates, grows and deletes topics. Thread-safe.
 ///
 /// @param usualPartitions of a topic whose creator does not say
-public record TopicsApi(Topics topics, int usualPartitions) {
+record TopicsApi(
+        MetadataCache metadata, ConfigRepository configs, ClusterAdmin admin, int usualPartitions) {
 
     private static final int MAX_PARTITIONS = 10_000;
     private static final int NOT_SET = -1;
 
-    public CreateTopicsResponseData create(CreateTopicsRequestData request, Caller caller) {
+    CreateTopicsResponseData create(CreateTopicsRequestData request, Caller caller) {
         CreateTopicsResponseData response = new CreateTopicsResponseData();
         TopicBatch batch = batch(request.validateOnly(), request.timeoutMs());
         Items items = new Items();
@@ -73,11 +77,11 @@ public record TopicsApi(Topics topics, int usualPartitions) {
     private TopicBatch batch(boolean onlyChecks, int timeoutMillis) {
         Deadline leaders =
                 Deadline.after(Duration.ofMillis(timeoutMillis / 2)).atMost(Limits.PATIENCE);
-        return topics.admin().batch(onlyChecks, Deadline.never(), Optional.of(leaders));
+        return admin.batch(onlyChecks, Deadline.never(), Optional.of(leaders));
     }
 
     static void requireName(String topic) {
-        if (!Topics.isName(topic)) {
+        if (!PartitionNames.isTopic(topic)) {
             throw Errors.INVALID_TOPIC_EXCEPTION.exception(
                     "name a topic with 1 to 249 letters, digits, dots, hyphens and underscores");
         }
@@ -87,7 +91,7 @@ public record TopicsApi(Topics topics, int usualPartitions) {
     // first.
     // Whether a topic that was created on first use can be adopted is decided later.
     private void requireNew(String topic) {
-        if (topics.partitions(topic).stream().anyMatch(partition -> !partition.getIsImplicit())) {
+        if (metadata.partitions(topic).stream().anyMatch(partition -> !partition.getIsImplicit())) {
             throw Errors.TOPIC_ALREADY_EXISTS.exception(
                     "there is a topic '%s' already; choose another name, or delete it first"
                             .formatted(topic));
@@ -100,7 +104,7 @@ public record TopicsApi(Topics topics, int usualPartitions) {
         batch.refresh();
         requireNew(topic.name());
         List<List<String>> replicas = assigned(topic);
-        int nodes = topics.brokers().size();
+        int nodes = metadata.brokers().size();
         if (topic.replicationFactor() != NOT_SET
                 && (topic.replicationFactor() < 1 || topic.replicationFactor() > nodes)) {
             throw Errors.INVALID_REPLICATION_FACTOR.exception(
@@ -120,10 +124,10 @@ public record TopicsApi(Topics topics, int usualPartitions) {
             return result.setNumPartitions(partitions)
                     .setReplicationFactor((short) Math.min(3, nodes))
                     .setConfigs(
-                            topics.settings(first).stream()
+                            configs.settings(first).stream()
                                     .map(one ->
                                             TopicConfig.created(
-                                                    one, settings, topics.brokerSettings()))
+                                                    one, settings, configs.brokerSettings()))
                                     .toList());
         };
     }
@@ -136,7 +140,7 @@ public record TopicsApi(Topics topics, int usualPartitions) {
                     "with a replica assignment, the number of partitions and the replication factor"
                             + " must be -1");
         }
-        return new BrokerLists(Brokers.of(topics)).ofTopic(topic.assignments());
+        return new BrokerLists(Brokers.of(metadata)).ofTopic(topic.assignments());
     }
 
     private List<List<String>> assigned(CreatePartitionsTopic topic, int added) {
@@ -147,7 +151,7 @@ public record TopicsApi(Topics topics, int usualPartitions) {
                     "the topic gets %s more partitions, but the assignment names %s"
                             .formatted(added, wanted.size()));
         }
-        BrokerLists lists = new BrokerLists(Brokers.of(topics));
+        BrokerLists lists = new BrokerLists(Brokers.of(metadata));
         return wanted.stream().map(one -> lists.nodes(one.brokerIds())).toList();
     }
 
@@ -160,7 +164,7 @@ public record TopicsApi(Topics topics, int usualPartitions) {
         }
     }
 
-    public CreatePartitionsResponseData grow(CreatePartitionsRequestData request, Caller caller) {
+    CreatePartitionsResponseData grow(CreatePartitionsRequestData request, Caller caller) {
         CreatePartitionsResponseData response = new CreatePartitionsResponseData();
         TopicBatch batch = batch(request.validateOnly(), request.timeoutMs());
         Items items = new Items();
@@ -189,19 +193,19 @@ public record TopicsApi(Topics topics, int usualPartitions) {
     private Supplier<?> grow(CreatePartitionsTopic topic, TopicBatch batch, Caller caller) {
         caller.require(Need.GROW_TOPIC, topic.name());
         batch.refresh();
-        int before = KafkaErrors.partitions(topics, topic.name()).size();
+        int before = KafkaErrors.partitions(metadata, topic.name()).size();
         requireGrowth(before, topic.count());
         List<List<String>> replicas = assigned(topic, topic.count() - before);
         return batch.create(topic.name(), before, topic.count(), Map.of(), replicas);
     }
 
-    public DeleteTopicsResponseData delete(DeleteTopicsRequestData request, Caller caller) {
+    DeleteTopicsResponseData delete(DeleteTopicsRequestData request, Caller caller) {
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();
         // Versions before 6 have only the names.
         List<DeleteTopicState> wanted = new ArrayList<>(request.topics());
         request.topicNames().forEach(name -> wanted.add(new DeleteTopicState().setName(name)));
         var repeats = new Repeats<>("topic", wanted.stream());
-        TopicBatch batch = topics.admin().batch(false);
+        TopicBatch batch = admin.batch(false);
         Items items = new Items();
         Map<Uuid, List<PartitionEntry>> byId = new HashMap<>(); // filled for the first id
         for (DeleteTopicState topic : new LinkedHashSet<>(wanted)) {
@@ -238,13 +242,13 @@ public record TopicsApi(Topics topics, int usualPartitions) {
                 caller.require(Need.FIND_TOPIC_TO_DELETE, topic.name());
             }
             batch.refresh();
-            List<PartitionEntry> named = KafkaErrors.partitions(topics, topic.name());
+            List<PartitionEntry> named = KafkaErrors.partitions(metadata, topic.name());
             caller.require(Need.DELETE_TOPIC, topic.name());
             return named;
         }
         batch.refresh();
         if (byId.isEmpty()) {
-            topics.all().values().forEach(one -> byId.put(TopicIds.of(one), one));
+            metadata.all().values().forEach(one -> byId.put(TopicIds.of(one), one));
         }
         List<PartitionEntry> partitions = byId.get(topic.topicId());
         if (partitions == null) {

@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.kafka.protocol.ServedVersions;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 
 /// Chooses requests, and says what happens to them. An empty condition admits every request. A rule
 /// that could never apply is an `IllegalArgumentException`. Immutable.
@@ -48,7 +48,9 @@ record FaultRule(
                             .formatted(api.name));
         });
         topic.ifPresent(name ->
-                require(Topics.isName(name), "no topic can be called '%s'".formatted(name)));
+                require(
+                        PartitionNames.isTopic(name),
+                        "no topic can be called '%s'".formatted(name)));
         if (effect instanceof Reject(Errors error)) {
             require(error != Errors.NONE, "NONE is no error");
             require(request.isPresent(), "an error needs the kind of request, such as Produce");

@@ -25,7 +25,7 @@ import proglog.kafka.network.RequestHandler;
 import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.Request;
 import proglog.kafka.protocol.TopicIds;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
 
 /// Applies the [FaultRules] to the requests of one connection, on that connection's thread.
 public final class FaultyRequests implements RequestHandler {
@@ -35,16 +35,16 @@ public final class FaultyRequests implements RequestHandler {
 
     private final RequestHandler apis;
     private final FaultRules rules;
-    private final Topics topics;
+    private final MetadataCache metadata;
     // What takes the place of the handlers' last word on a response.
     private final IdentityHashMap<RequestHeader, Consumer<ApiMessage>> endings =
             new IdentityHashMap<>();
     private Optional<IllegalStateException> loss = Optional.empty();
 
-    public FaultyRequests(RequestHandler apis, FaultRules rules, Topics topics) {
+    public FaultyRequests(RequestHandler apis, FaultRules rules, MetadataCache metadata) {
         this.apis = apis;
         this.rules = rules;
-        this.topics = topics;
+        this.metadata = metadata;
     }
 
     @Override
@@ -100,7 +100,7 @@ public final class FaultyRequests implements RequestHandler {
         return rule.topic()
                 .map(name ->
                         new TopicFields(
-                                name, topics.partition(name, 0).map(List::of).map(TopicIds::of)));
+                                name, metadata.partition(name, 0).map(List::of).map(TopicIds::of)));
     }
 
     private void apply(Entry entry, Request request, AbstractRequest body, Connection connection) {

@@ -34,7 +34,8 @@ import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.Request;
 import proglog.kafka.protocol.RequestedTopic;
 import proglog.kafka.protocol.TopicIds;
-import proglog.topics.Topics;
+import proglog.topics.LocalReplicas;
+import proglog.topics.MetadataCache;
 import proglog.topics.access.Need;
 import proglog.topics.partition.Partition;
 import proglog.topics.v1.PartitionEntry;
@@ -43,7 +44,12 @@ import proglog.topics.v1.PartitionEntry;
 /// its [FetchSession]. Thread-safe.
 ///
 /// @param budget the memory for records that have been read but not yet sent
-public record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSessions sessions) {
+public record FetchApi(
+        MetadataCache metadata,
+        LocalReplicas replicas,
+        TopicIds ids,
+        MemoryPool budget,
+        FetchSessions sessions) {
 
     private static final int COPIES = 2; // one as read, and one as sent
     private static final short ZSTD_VERSION = 10;
@@ -94,7 +100,7 @@ public record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSess
             RequestedTopic topic = entry.resolve(ids);
             connection.caller().require(Need.CONSUME, topic.name());
             found = Optional.of(ids.partition(topic, requested.partition()));
-            Partition led = KafkaErrors.led(topics, found.get());
+            Partition led = KafkaErrors.led(replicas, found.get());
             partition = Optional.of(OffsetsApi.requireEpoch(led, requested.currentLeaderEpoch()));
             entry.watch(led);
         }
@@ -204,7 +210,7 @@ public record FetchApi(Topics topics, TopicIds ids, MemoryPool budget, FetchSess
         long fair = Math.clamp(budget.free() / PARTS_OF_FREE, MIN_ROOM, Limits.FETCH_BYTES);
         int room = (int) Math.min(Math.clamp(data.maxBytes(), 0, fair), wanted);
         MemoryPool.Share share = readWithinShare(fetches, room, connection, memory);
-        LeaderHints hints = new LeaderHints(topics, arrival, request.version());
+        LeaderHints hints = new LeaderHints(metadata, arrival, request.version());
         connection.respond(request, response(fetches, session, hints), request.version(), share);
     }
 

@@ -15,8 +15,8 @@ import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.requests.FetchMetadata;
 import proglog.Deadline;
 import proglog.kafka.protocol.RequestedTopic;
-import proglog.topics.Topics;
 import proglog.topics.catalogue.Holdings.Claim;
+import proglog.topics.catalogue.PartitionNames;
 
 /// The partitions that a consumer fetches, and which of them are *due*: they may have news for it.
 /// A fetch visits only those, so an idle partition costs it nothing.
@@ -88,7 +88,7 @@ final class FetchSession implements AutoCloseable {
 
     // Any other name may be too long for the room of a partition.
     private static boolean isKeepable(RequestedTopic topic) {
-        return topic.id().isPresent() || Topics.isName(topic.name());
+        return topic.id().isPresent() || PartitionNames.isTopic(topic.name());
     }
 
     /// Applies an incremental request. Returns false if the session cannot be kept any longer.

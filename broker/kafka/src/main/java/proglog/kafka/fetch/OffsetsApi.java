@@ -27,14 +27,15 @@ import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.Repeats;
-import proglog.topics.Topics;
+import proglog.topics.LocalReplicas;
+import proglog.topics.MetadataCache;
 import proglog.topics.access.Need;
 import proglog.topics.catalogue.History;
 import proglog.topics.partition.Partition;
 
 /// Finds the beginning and the end of a partition, the first record from a time on, and where a
 /// consumer must go on after a recovery. Thread-safe.
-public record OffsetsApi(Topics topics) {
+public record OffsetsApi(MetadataCache metadata, LocalReplicas replicas) {
 
     private static final short HAS_EPOCH_FROM = 4;
 
@@ -75,7 +76,8 @@ public record OffsetsApi(Topics topics) {
                         () -> {
                             caller.require(Need.SEE_EPOCHS, topic.topic());
                             endOfEpoch(
-                                    KafkaErrors.led(topics, topic.topic(), wanted.partition()),
+                                    KafkaErrors.led(
+                                            metadata, replicas, topic.topic(), wanted.partition()),
                                     wanted,
                                     deadline,
                                     result);
@@ -134,7 +136,10 @@ public record OffsetsApi(Topics topics) {
                             Partition partition =
                                     requireEpoch(
                                             KafkaErrors.led(
-                                                    topics, topic.name(), wanted.partitionIndex()),
+                                                    metadata,
+                                                    replicas,
+                                                    topic.name(),
+                                                    wanted.partitionIndex()),
                                             wanted.currentLeaderEpoch());
                             OffsetRange all = partition.confirmedOffsets(deadline);
                             return () -> {

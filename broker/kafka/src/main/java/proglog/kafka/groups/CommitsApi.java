@@ -34,7 +34,7 @@ import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.TopicIds;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
 import proglog.topics.access.Need;
 import proglog.topics.catalogue.History;
 import proglog.topics.catalogue.Holder;
@@ -45,7 +45,7 @@ import proglog.topics.v1.PartitionEntry;
 
 /// Stores and deletes the offsets that groups commit. They are kept by the id of the partition, so
 /// a topic whose name is used again inherits none. Thread-safe.
-public record CommitsApi(Topics topics, TopicIds ids, Coordinator coordinator) {
+public record CommitsApi(MetadataCache metadata, TopicIds ids, Coordinator coordinator) {
 
     static final Commit NONE = Commit.newBuilder().setOffset(-1).setLeaderEpoch(-1).build();
     private static final long BYTES_OF_A_COMMIT = 64; // without metadata
@@ -110,11 +110,11 @@ public record CommitsApi(Topics topics, TopicIds ids, Coordinator coordinator) {
         List<PartitionEntry> partitions = ids.partitions(topic.topicId());
         return index -> {
             if (partitions.isEmpty()) {
-                throw KafkaErrors.unknown(topics, Errors.UNKNOWN_TOPIC_ID);
+                throw KafkaErrors.unknown(metadata, Errors.UNKNOWN_TOPIC_ID);
             }
             caller.require(Need.CONSUME, partitions.getFirst().getName());
             if (index < 0 || index >= partitions.size()) {
-                throw KafkaErrors.unknown(topics);
+                throw KafkaErrors.unknown(metadata);
             }
             return partitions.get(index).getId();
         };
@@ -122,19 +122,19 @@ public record CommitsApi(Topics topics, TopicIds ids, Coordinator coordinator) {
 
     /// Refreshes the catalogue if it lacks one of these partitions of `topic`.
     public void learnOf(String topic, IntStream partitions) {
-        learnOf(topics.partitions(topic), partitions);
+        learnOf(metadata.partitions(topic), partitions);
     }
 
     private void learnOf(List<PartitionEntry> known, IntStream wanted) {
         if (wanted.anyMatch(index -> index >= known.size())) {
-            var _ = KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH)));
+            var _ = KafkaErrors.ofTopic(() -> metadata.refresh(Deadline.after(REFRESH)));
         }
     }
 
     public static Commit.Builder commit(
             long offset, int leaderEpoch, @Nullable String sent, Caller caller) {
-        String metadata = Objects.requireNonNullElse(sent, "");
-        if (metadata.length() > Limits.COMMIT_METADATA_CHARACTERS) {
+        String text = Objects.requireNonNullElse(sent, "");
+        if (text.length() > Limits.COMMIT_METADATA_CHARACTERS) {
             throw Errors.OFFSET_METADATA_TOO_LARGE.exception(
                     "offset metadata is limited to %s characters; store the rest elsewhere"
                             .formatted(Limits.COMMIT_METADATA_CHARACTERS));
@@ -142,7 +142,7 @@ public record CommitsApi(Topics topics, TopicIds ids, Coordinator coordinator) {
         return Commit.newBuilder()
                 .setOffset(offset)
                 .setLeaderEpoch(leaderEpoch)
-                .setMetadata(metadata)
+                .setMetadata(text)
                 .setCommitter(Holder.key(caller.principal()));
     }
 
@@ -223,8 +223,8 @@ public record CommitsApi(Topics topics, TopicIds ids, Coordinator coordinator) {
 
     public long id(String topic, int partition, Caller caller) {
         caller.require(Need.CONSUME, topic);
-        return topics.partition(topic, partition)
-                .orElseThrow(() -> KafkaErrors.unknown(topics))
+        return metadata.partition(topic, partition)
+                .orElseThrow(() -> KafkaErrors.unknown(metadata))
                 .getId();
     }
 
@@ -242,7 +242,7 @@ public record CommitsApi(Topics topics, TopicIds ids, Coordinator coordinator) {
         if (request.groupId().isEmpty()) {
             throw GroupsApi.invalidName();
         }
-        topics.refresh(Deadline.never());
+        metadata.refresh(Deadline.never());
         GroupDeletions deletions = new GroupDeletions(coordinator);
         Predicate<String> inUse =
                 coordinator.with(led -> deletions.subscribed(led, request.groupId()));

@@ -62,7 +62,8 @@ public final class Coordinator implements AutoCloseable {
     }
 
     public static Coordinator start(Topics topics) {
-        Coordinator started = new Coordinator(GroupSource.of(topics), topics.brokerSettings());
+        Coordinator started =
+                new Coordinator(GroupSource.of(topics), topics.configs().brokerSettings());
         started.threads.add(
                 BackgroundThread.repeat("kafka-groups", TICK, started::tick),
                 BackgroundThread::close);

@@ -16,12 +16,13 @@ import proglog.kafka.network.Arrival;
 import proglog.kafka.network.Brokers;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
-import proglog.topics.Topics;
+import proglog.topics.GroupsPartition;
+import proglog.topics.MetadataCache;
 import proglog.topics.access.Need;
 
 /// Names the coordinator. One node coordinates all groups and transactions, so a request waits for
 /// it once, however many keys it has. Thread-safe.
-public record FindCoordinatorApi(Topics topics) {
+public record FindCoordinatorApi(MetadataCache metadata, GroupsPartition groups) {
 
     private static final Duration ELECTION = Duration.ofSeconds(5);
 
@@ -74,10 +75,10 @@ public record FindCoordinatorApi(Topics topics) {
         ApiError error =
                 KafkaErrors.ofGroup(() -> {
                     String node =
-                            topics.coordinator(Deadline.after(ELECTION))
+                            groups.coordinator(Deadline.after(ELECTION))
                                     .orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception)
                                     .name();
-                    Brokers brokers = Brokers.of(topics, arrival);
+                    Brokers brokers = Brokers.of(metadata, arrival);
                     HostPort address =
                             brokers.address(node)
                                     .orElseThrow(() ->

@@ -24,9 +24,9 @@ record GroupSource(
 
     static GroupSource of(Topics topics) {
         return new GroupSource(
-                topics::ledGroups,
-                topics::catalogue,
-                () -> topics.refresh(Deadline.never()),
+                topics.groups()::led,
+                topics.metadata()::catalogue,
+                () -> topics.metadata().refresh(Deadline.never()),
                 topics.expiry()::offsetsRetention,
                 Optional.of(topics.transactions()));
     }

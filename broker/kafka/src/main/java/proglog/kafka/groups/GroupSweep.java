@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import proglog.kafka.protocol.KafkaErrors;
-import proglog.topics.Topics;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.groups.GroupStore;
 import proglog.topics.groups.OffsetsRetention;
 import proglog.topics.v1.CatalogueState;
@@ -61,7 +61,8 @@ record GroupSweep(Coordinator coordinator, GroupSource source) {
                 all.getLogsMap().values().stream()
                         .collect(
                                 Collectors.toMap(
-                                        PartitionEntry::getId, one -> Topics.ofLog(one.getName())));
+                                        PartitionEntry::getId,
+                                        one -> PartitionNames.topic(one.getName())));
         long millis = store.clock().reached().toEpochMilli();
         Due due = new Due(new HashMap<>(), new HashMap<>(), topics);
         for (Group group : seen) {

@@ -26,8 +26,6 @@ import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
-import org.apache.kafka.common.message.ListGroupsRequestData;
-import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -46,13 +44,13 @@ import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.Operations;
 import proglog.kafka.protocol.Request;
 import proglog.text.VisibleText;
-import proglog.topics.Topics;
 import proglog.topics.access.Need;
+import proglog.topics.catalogue.BrokerSettings;
 import proglog.topics.v1.Generation;
 import proglog.topics.v1.Member;
 
 /// The requests of a group's members, and those of tools about groups. Thread-safe.
-public record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices growth) {
+public record GroupsApi(BrokerSettings settings, Coordinator coordinator, GrowthNotices growth) {
 
     private static final Duration MAX_REBALANCE = Duration.ofDays(25); // more than a client can ask
     private static final int MAX_CLIENT_ID = 200;
@@ -189,8 +187,8 @@ public record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices gr
                     "set group.instance.id to 1 to %s characters"
                             .formatted(Limits.GROUP_NAME_CHARACTERS));
         }
-        int least = topics.brokerSettings().number("group.min.session.timeout.ms");
-        int most = topics.brokerSettings().number("group.max.session.timeout.ms");
+        int least = settings.number("group.min.session.timeout.ms");
+        int most = settings.number("group.max.session.timeout.ms");
         if (data.sessionTimeoutMs() < least || data.sessionTimeoutMs() > most) {
             throw Errors.INVALID_SESSION_TIMEOUT.exception(
                     "set session.timeout.ms to %s to %s".formatted(least, most));
@@ -288,36 +286,6 @@ public record GroupsApi(Topics topics, Coordinator coordinator, GrowthNotices gr
         requireUsable(name, caller);
         List<MemberResponse> results = new Departures(coordinator).leave(name, request.members());
         return new LeaveGroupResponse(results, Errors.NONE, 0, request.version()).data();
-    }
-
-    // A tool asks every broker, and must not take an election for an empty list.
-    public ListGroupsResponseData list(ListGroupsRequestData request, Caller caller) {
-        if (topics.ledGroups().isEmpty()) {
-            if (KafkaErrors.ofGroup(() -> KafkaErrors.requireCurrent(topics)).isFailure()) {
-                throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
-            }
-            if (topics.hasGroups()
-                    && topics.coordinator(Deadline.after(Duration.ZERO))
-                            .filter(leader -> !leader.name().equals(topics.self()))
-                            .isEmpty()) {
-                throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
-            }
-            return new ListGroupsResponseData();
-        }
-        return new ListGroupsResponseData()
-                .setGroups(
-                        GroupSummaries.listed(coordinator).stream()
-                                .filter(group ->
-                                        caller.has(Need.LIST_EVERYTHING)
-                                                || caller.has(Need.SEE_GROUP, group.groupId()))
-                                .filter(group -> passes(request.statesFilter(), group.groupState()))
-                                .filter(group -> passes(request.typesFilter(), group.groupType()))
-                                .toList());
-    }
-
-    private static boolean passes(List<String> filter, String value) {
-        return filter.isEmpty()
-                || filter.stream().map(String::strip).anyMatch(value::equalsIgnoreCase);
     }
 
     public DescribeGroupsResponseData describe(

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
 import proglog.topics.v1.PartitionEntry;
 
 /// Makes a group's leader refresh its metadata when a topic that was created on first use has got
@@ -15,12 +15,12 @@ public final class GrowthNotices {
     // A leader has read the metadata at most so long before its first heartbeat.
     private static final Duration JOINING = Duration.ofSeconds(10);
 
-    private final Topics topics;
+    private final MetadataCache metadata;
     private final boolean createsOnFirstUse;
     private final Map<ConsumerGroup, Long> knownMillis = new WeakHashMap<>();
 
-    public GrowthNotices(Topics topics, boolean createsOnFirstUse) {
-        this.topics = topics;
+    public GrowthNotices(MetadataCache metadata, boolean createsOnFirstUse) {
+        this.metadata = metadata;
         this.createsOnFirstUse = createsOnFirstUse;
     }
 
@@ -38,7 +38,7 @@ public final class GrowthNotices {
                         group, _ -> System.currentTimeMillis() - JOINING.toMillis());
         long grown =
                 CommitsApi.subscribed(group.subscriptions()).orElse(Set.of()).stream()
-                        .flatMap(topic -> topics.partition(topic, 0).stream())
+                        .flatMap(topic -> metadata.partition(topic, 0).stream())
                         .mapToLong(PartitionEntry::getGrownMillis)
                         .max()
                         .orElse(0);

@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.text.VisibleText;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
 import proglog.topics.catalogue.History;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.v1.CatalogueState;
 import proglog.topics.v1.GroupEntry;
 import proglog.topics.v1.PartitionEntry;
@@ -50,7 +51,7 @@ final class KnownTopics {
         if (isSame) {
             return;
         }
-        TopicLayout view = TopicLayout.of(Topics.all(latest));
+        TopicLayout view = TopicLayout.of(MetadataCache.all(latest));
         topics = view.equals(topics) ? topics : view;
         List<PartitionEntry> recovered =
                 latest.getLogsMap().values().stream()
@@ -77,7 +78,9 @@ final class KnownTopics {
                         group.logEpoch(partition.getId()) < History.of(partition).epoch())
                 .map(PartitionEntry::getName)
                 .filter(partition ->
-                        subscribed.map(all -> all.contains(Topics.ofLog(partition))).orElse(true))
+                        subscribed
+                                .map(all -> all.contains(PartitionNames.topic(partition)))
+                                .orElse(true))
                 .findAny()
                 .ifPresent(partition -> {
                     logger.warn(

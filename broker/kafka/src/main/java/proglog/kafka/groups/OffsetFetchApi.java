@@ -24,7 +24,8 @@ import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Reauthorization;
 import proglog.kafka.protocol.TopicIds;
 import proglog.loadbalance.FanOut;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
+import proglog.topics.Transactions;
 import proglog.topics.access.Need;
 import proglog.topics.catalogue.History;
 import proglog.topics.groups.GroupStore;
@@ -33,7 +34,8 @@ import proglog.topics.v1.Group;
 import proglog.topics.v1.PartitionEntry;
 
 /// Returns the offsets that groups have committed. Thread-safe.
-public record OffsetFetchApi(Topics topics, TopicIds ids, Coordinator coordinator) {
+public record OffsetFetchApi(
+        MetadataCache metadata, Transactions transactions, TopicIds ids, Coordinator coordinator) {
 
     /// What a group has stored, by the ids of partitions.
     ///
@@ -95,16 +97,16 @@ public record OffsetFetchApi(Topics topics, TopicIds ids, Coordinator coordinato
         GroupStore store = coordinator.with(Coordinator.Term::store);
         CommitsApi.await(store.consensus().barrier());
         Set<Long> pending =
-                requiresStable ? Set.copyOf(topics.transactions().pendingOffsets(group)) : Set.of();
+                requiresStable ? Set.copyOf(transactions.pendingOffsets(group)) : Set.of();
         Group stored = store.groups().getOrDefault(group, Group.getDefaultInstance());
-        KafkaErrors.requireCurrent(topics);
+        KafkaErrors.requireCurrent(metadata);
         return new Offsets(stored.getCommitsMap(), pending);
     }
 
     // Without topics, the request asks for all that have a commit.
     private List<OffsetFetchResponseTopics> committed(Offsets offsets, Caller caller) {
         List<OffsetFetchResponseTopics> results = new ArrayList<>();
-        topics.all()
+        metadata.all()
                 .forEach((name, partitions) -> {
                     var found =
                             IntStream.range(0, partitions.size())
@@ -134,7 +136,7 @@ public record OffsetFetchApi(Topics topics, TopicIds ids, Coordinator coordinato
         List<OffsetFetchResponseTopics> rejected = new ArrayList<>();
         wanted.forEach((topic, indexes) -> {
             List<PartitionEntry> partitions =
-                    isById ? ids.partitions(topic.id()) : topics.partitions(topic.name());
+                    isById ? ids.partitions(topic.id()) : metadata.partitions(topic.name());
             String name = partitions.isEmpty() ? topic.name() : partitions.getFirst().getName();
             Errors error =
                     isById && partitions.isEmpty()

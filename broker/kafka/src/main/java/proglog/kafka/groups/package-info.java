@@ -3,8 +3,8 @@
 /// leads their partition, and keeps the results in the topics' `GroupStore`.
 ///
 /// **Requests.** [FindCoordinatorApi] names that node. [GroupsApi] and [EpochGroupsApi] serve the
-/// members, and [CommitsApi] and [OffsetFetchApi] their offsets. After a recovery, the coordinator
-/// rebalances the groups that read the truncated partition.
+/// members, and [CommitsApi] and [OffsetFetchApi] their offsets. [ListGroupsApi] lists the groups.
+/// After a recovery, the coordinator rebalances the groups that read the truncated partition.
 ///
 /// **The protocol of KIP-848,** in which the coordinator assigns the partitions, is in
 /// [EpochGroup], which has no thread, clock or disk either. An [Assignor] computes the [Target],

@@ -3,7 +3,8 @@ package proglog.kafka.network;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
+import proglog.topics.cluster.BrokerAddresses;
 import proglog.topics.v1.ListenerReport;
 
 /// The listener by which a client has come, and so the addresses that the client learns. Immutable.
@@ -14,12 +15,12 @@ public record Arrival(Listeners own, Listener listener, InetAddress local, InetA
 
     /// `broker` with the address at which this client reaches it, which is empty if the broker
     /// lacks the listener.
-    Topics.Broker at(Topics.Broker broker, boolean isSelf) {
+    MetadataCache.Broker at(MetadataCache.Broker broker, boolean isSelf) {
         Optional<String> address =
                 isSelf
                         ? Optional.of(listener.address(local, remote).toString())
                         : counterpart(broker.listeners()).map(ListenerReport::getAddress);
-        return new Topics.Broker(
+        return new MetadataCache.Broker(
                 broker.name(),
                 broker.address().isEmpty() ? "" : address.orElse(""),
                 broker.isUp(),
@@ -41,6 +42,6 @@ public record Arrival(Listeners own, Listener listener, InetAddress local, InetA
         return Listeners.standIn(own.reports(), isEncrypted)
                 .filter(standIn -> standIn.getName().equals(listener.name()))
                 .flatMap(_ -> Listeners.named(theirs, KafkaListener.OF_KAFKA_PORT))
-                .filter(port -> Topics.isEncrypted(port) == isEncrypted);
+                .filter(port -> BrokerAddresses.isEncrypted(port) == isEncrypted);
     }
 }

@@ -5,24 +5,24 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import proglog.HostPort;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
 
 /// The nodes of the cluster under the numbers that Kafka's protocol needs.
 ///
 /// @param absentIds of nodes that are down and no voters, but may still have replicas
-public record Brokers(List<Topics.Broker> nodes, ToIntFunction<String> absentIds) {
+public record Brokers(List<MetadataCache.Broker> nodes, ToIntFunction<String> absentIds) {
 
-    public static Brokers of(Topics topics) {
-        return new Brokers(topics.brokers(), topics::brokerId);
+    public static Brokers of(MetadataCache metadata) {
+        return new Brokers(metadata.brokers(), metadata::brokerId);
     }
 
     /// With the addresses of the listener by which a client has come.
-    public static Brokers of(Topics topics, Arrival arrival) {
+    public static Brokers of(MetadataCache metadata, Arrival arrival) {
         return new Brokers(
-                topics.brokers().stream()
-                        .map(one -> arrival.at(one, one.name().equals(topics.self())))
+                metadata.brokers().stream()
+                        .map(one -> arrival.at(one, one.name().equals(metadata.self())))
                         .toList(),
-                topics::brokerId);
+                metadata::brokerId);
     }
 
     /// Whether `node` is a broker, but not for the clients of this listener.
@@ -35,7 +35,7 @@ public record Brokers(List<Topics.Broker> nodes, ToIntFunction<String> absentIds
     }
 
     public int id(String node) {
-        for (Topics.Broker one : nodes) { // runs for each replica of a response
+        for (MetadataCache.Broker one : nodes) { // runs for each replica of a response
             if (one.name().equals(node)) {
                 return one.id();
             }
@@ -45,12 +45,12 @@ public record Brokers(List<Topics.Broker> nodes, ToIntFunction<String> absentIds
 
     /// Those that clients are told of. A node that is cut off names the others all the same, or its
     /// clients would never ask one of them.
-    public List<Topics.Broker> listed() {
+    public List<MetadataCache.Broker> listed() {
         return nodes.stream().filter(this::isListed).toList();
     }
 
     public boolean isListed(String node) {
-        for (Topics.Broker one : nodes) {
+        for (MetadataCache.Broker one : nodes) {
             if (one.name().equals(node)) {
                 return isListed(one);
             }
@@ -58,19 +58,19 @@ public record Brokers(List<Topics.Broker> nodes, ToIntFunction<String> absentIds
         return false;
     }
 
-    private boolean isListed(Topics.Broker node) {
+    private boolean isListed(MetadataCache.Broker node) {
         return !node.address().isEmpty() && (node.isUp() || isCutOff());
     }
 
     private boolean isCutOff() {
-        return nodes.stream().filter(Topics.Broker::isUp).count() * 2 <= nodes.size();
+        return nodes.stream().filter(MetadataCache.Broker::isUp).count() * 2 <= nodes.size();
     }
 
     /// The rack of `node`, which is its zone; null without one, as in Kafka's protocol.
     public @Nullable String rack(String node) {
         return nodes.stream()
                 .filter(one -> one.name().equals(node) && !one.zone().isEmpty())
-                .map(Topics.Broker::zone)
+                .map(MetadataCache.Broker::zone)
                 .findAny()
                 .orElse(null);
     }

@@ -9,7 +9,8 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.v1.PartitionEntry;
 
 /// Names the present leaders in one response, so that a client which has come to the wrong node
@@ -24,19 +25,19 @@ public final class LeaderHints {
     private static final short IN_PRODUCE_FROM = 10;
     private static final short IN_FETCH_FROM = 16;
 
-    private final Topics topics;
+    private final MetadataCache metadata;
     private final short version;
     private final Supplier<Optional<Brokers>> brokers; // most responses need none
 
     private record Hint(Node leader, int epoch) {}
 
-    public LeaderHints(Topics topics, Arrival arrival, short version) {
-        this.topics = topics;
+    public LeaderHints(MetadataCache metadata, Arrival arrival, short version) {
+        this.metadata = metadata;
         this.version = version;
         this.brokers =
                 Suppliers.memoize(() ->
-                        topics.seemsCurrent()
-                                ? Optional.of(Brokers.of(topics, arrival))
+                        metadata.seemsCurrent()
+                                ? Optional.of(Brokers.of(metadata, arrival))
                                 : Optional.empty());
     }
 
@@ -89,14 +90,14 @@ public final class LeaderHints {
     }
 
     private Optional<Hint> find(PartitionEntry partition, int index) {
-        return topics.partition(Topics.ofLog(partition.getName()), index)
+        return metadata.partition(PartitionNames.topic(partition.getName()), index)
                 .filter(now -> now.getId() == partition.getId())
-                .flatMap(topics::leader)
+                .flatMap(metadata::leader)
                 .flatMap(leader -> brokers.get().flatMap(all -> hint(leader, all)));
     }
 
     // A leader that lacks the client's listener has no address.
-    private static Optional<Hint> hint(Topics.Leader leader, Brokers brokers) {
+    private static Optional<Hint> hint(MetadataCache.Leader leader, Brokers brokers) {
         String name = leader.name();
         return brokers.address(name)
                 .map(at -> new Node(brokers.id(name), at.host(), at.port(), brokers.rack(name)))

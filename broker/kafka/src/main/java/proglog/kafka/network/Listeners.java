@@ -7,7 +7,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import proglog.HostPort;
 import proglog.kafka.network.KafkaListener.Protocol;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
+import proglog.topics.cluster.BrokerAddresses;
 import proglog.topics.v1.ListenerReport;
 
 /// The bound listeners of this node, in the order of their settings. Immutable.
@@ -19,8 +20,8 @@ public record Listeners(List<Listener> all) {
     }
 
     /// Tells the other nodes.
-    public void announce(Topics topics) {
-        topics.announce(reports());
+    public void announce(MetadataCache metadata) {
+        metadata.announce(reports());
     }
 
     static Optional<ListenerReport> named(List<ListenerReport> ofNode, String name) {
@@ -35,7 +36,7 @@ public record Listeners(List<Listener> all) {
                 .filter(_ -> named(ofNode, KafkaListener.OF_KAFKA_PORT).isEmpty())
                 .filter(one ->
                         isEncrypted
-                                ? Topics.isEncrypted(one)
+                                ? BrokerAddresses.isEncrypted(one)
                                 : one.getProtocol().equals(Protocol.PLAINTEXT.name()))
                 .findFirst();
     }

@@ -20,7 +20,6 @@ import proglog.kafka.network.Connection;
 import proglog.kafka.protocol.RequestedTopic;
 import proglog.kafka.protocol.TopicIds;
 import proglog.kafka.protocol.TransactionErrors;
-import proglog.topics.Topics;
 import proglog.topics.Transactions;
 import proglog.topics.access.Need;
 import proglog.topics.partition.Partition;
@@ -45,13 +44,13 @@ final class Enlistment {
     private record Call(ProducerEpoch producer, CompletableFuture<?> done) {}
 
     Enlistment(
-            Topics topics,
+            Transactions transactions,
             TopicIds ids,
             ProduceRequestData request,
             short version,
             Connection connection) {
         this.ids = ids;
-        this.transactions = topics.transactions();
+        this.transactions = transactions;
         this.request = request;
         this.version = version;
         this.connection = connection;

@@ -6,14 +6,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import org.apache.kafka.common.protocol.Errors;
 import proglog.Deadline;
-import proglog.topics.Topics;
-import proglog.topics.Topics.Broker;
+import proglog.topics.MetadataCache;
+import proglog.topics.MetadataCache.Broker;
 import proglog.topics.partition.Partition;
 import proglog.topics.v1.PartitionEntry;
 
 /// A `min.insync.replicas` that asks for all three replicas of `partition`. Raft commits with two,
 /// so a batch with `acks=all` waits for the third after its commit. Thread-safe.
-record MinInSync(Topics topics, PartitionEntry partition, Partition replica) {
+record MinInSync(MetadataCache metadata, PartitionEntry partition, Partition replica) {
 
     private static final int REPLICAS = 3;
     private static final Duration POLL_PERIOD = Duration.ofMillis(1);
@@ -36,7 +36,7 @@ record MinInSync(Topics topics, PartitionEntry partition, Partition replica) {
 
     /// Fails with `error` if the ISR is too small.
     void require(Errors error) {
-        int inSync = topics.inSync(partition).size();
+        int inSync = metadata.inSync(partition).size();
         long age = Math.abs(System.currentTimeMillis() - partition.getCreatedMillis());
         if (inSync < REPLICAS && age > FIRST_REPORTS.toMillis()) {
             throw error.exception(
@@ -76,7 +76,8 @@ record MinInSync(Topics topics, PartitionEntry partition, Partition replica) {
     }
 
     private boolean areAllUp() {
-        List<String> up = topics.brokers().stream().filter(Broker::isUp).map(Broker::name).toList();
+        List<String> up =
+                metadata.brokers().stream().filter(Broker::isUp).map(Broker::name).toList();
         return partition.getCopiesList().stream()
                 .allMatch(replica -> up.contains(replica.getNode()));
     }

@@ -34,8 +34,10 @@ import proglog.kafka.protocol.Request;
 import proglog.kafka.protocol.RequestedTopic;
 import proglog.kafka.protocol.TopicIds;
 import proglog.limits.LogThrottle;
+import proglog.topics.LocalReplicas;
+import proglog.topics.MetadataCache;
 import proglog.topics.ReplicaRoom;
-import proglog.topics.Topics;
+import proglog.topics.Transactions;
 import proglog.topics.access.Need;
 import proglog.topics.partition.KafkaBatch;
 import proglog.topics.partition.Partition;
@@ -54,7 +56,9 @@ public final class ProduceApi {
     private static final Duration STUCK = Duration.ofMillis(600);
     private static final Duration STUCK_WITHOUT_ACKS = Duration.ofSeconds(3);
 
-    private final Topics topics;
+    private final MetadataCache metadata;
+    private final LocalReplicas replicas;
+    private final Transactions transactions;
     private final TopicIds ids;
     private final MemoryPool requests;
     private final MemoryPool records = new MemoryPool(Limits.BUDGET_BYTES); // until their commit
@@ -65,16 +69,29 @@ public final class ProduceApi {
     private final Map<Partition, Backlog> backlogs =
             Collections.synchronizedMap(new WeakHashMap<>());
 
-    public ProduceApi(Topics topics, MemoryPool requests, MemoryPool responses) {
-        this(topics, requests, responses, ReplicaRoom.MAX_BYTES);
+    public ProduceApi(
+            MetadataCache metadata,
+            LocalReplicas replicas,
+            Transactions transactions,
+            MemoryPool requests,
+            MemoryPool responses) {
+        this(metadata, replicas, transactions, requests, responses, ReplicaRoom.MAX_BYTES);
     }
 
-    ProduceApi(Topics topics, MemoryPool requests, MemoryPool responses, long producersBytes) {
-        this.topics = topics;
-        this.ids = new TopicIds(topics);
+    ProduceApi(
+            MetadataCache metadata,
+            LocalReplicas replicas,
+            Transactions transactions,
+            MemoryPool requests,
+            MemoryPool responses,
+            long producersBytes) {
+        this.metadata = metadata;
+        this.replicas = replicas;
+        this.transactions = transactions;
+        this.ids = new TopicIds(metadata);
         this.requests = requests;
         this.responses = responses;
-        this.room = topics.room(producersBytes);
+        this.room = replicas.room(producersBytes);
     }
 
     /// Serves a producer without a transactional id.
@@ -85,7 +102,7 @@ public final class ProduceApi {
         }
 
         caller.require(Need.PRODUCER_ID);
-        return new InitProducerIdResponseData().setProducerId(topics.newProducerId());
+        return new InitProducerIdResponseData().setProducerId(transactions.newProducerId());
     }
 
     /// Starts the appends, and queues the remaining work as steps of `connection`. The steps must
@@ -93,10 +110,11 @@ public final class ProduceApi {
     public void begin(
             Request request, ProduceRequestData data, Connection connection, Arrival arrival) {
         ProduceResponseData response = new ProduceResponseData();
-        LeaderHints hints = new LeaderHints(topics, arrival, request.version());
+        LeaderHints hints = new LeaderHints(metadata, arrival, request.version());
         var found = new IdentityHashMap<PartitionProduceResponse, PartitionEntry>(2);
         FaultyRecords faulty = new FaultyRecords();
-        Enlistment enlistment = new Enlistment(topics, ids, data, request.version(), connection);
+        Enlistment enlistment =
+                new Enlistment(transactions, ids, data, request.version(), connection);
         for (TopicProduceData topic : data.topicData()) {
             var requested = RequestedTopic.of(topic.name(), topic.topicId(), request.version());
             var ofTopic =
@@ -146,9 +164,9 @@ public final class ProduceApi {
     }
 
     private Partition led(PartitionEntry partition) {
-        Optional<Partition> led = topics.admin().awaitLed(partition);
+        Optional<Partition> led = replicas.awaitLed(partition);
         if (led.isEmpty()) {
-            topics.expectAppend(partition);
+            replicas.expectAppend(partition);
         }
         return led.orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
     }
@@ -181,7 +199,7 @@ public final class ProduceApi {
                 Connection connection,
                 ProduceResult result) {
             this.strict =
-                    Optional.of(new MinInSync(topics, state, partition))
+                    Optional.of(new MinInSync(metadata, state, partition))
                             .filter(min -> request.acks() == -1 && min.exceedsMajority());
             this.state = state;
             this.partition = partition;

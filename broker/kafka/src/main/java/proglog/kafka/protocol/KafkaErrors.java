@@ -22,7 +22,8 @@ import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OutcomeUnknownException;
 import proglog.grpc.RejectedException;
-import proglog.topics.Topics;
+import proglog.topics.LocalReplicas;
+import proglog.topics.MetadataCache;
 import proglog.topics.partition.Partition;
 import proglog.topics.v1.PartitionEntry;
 
@@ -146,8 +147,8 @@ public final class KafkaErrors {
     }
 
     /// The partitions of `topic`, of which there is one at least.
-    public static List<PartitionEntry> partitions(Topics topics, String topic) {
-        List<PartitionEntry> found = topics.partitions(topic);
+    public static List<PartitionEntry> partitions(MetadataCache metadata, String topic) {
+        List<PartitionEntry> found = metadata.partitions(topic);
         if (found.isEmpty()) {
             throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception();
         }
@@ -155,30 +156,31 @@ public final class KafkaErrors {
     }
 
     /// The partition, which this node leads.
-    public static Partition led(Topics topics, String topic, int partition) {
-        return led(topics, topics.partition(topic, partition).orElseThrow(() -> unknown(topics)));
+    public static Partition led(
+            MetadataCache metadata, LocalReplicas replicas, String topic, int partition) {
+        return led(
+                replicas,
+                metadata.partition(topic, partition).orElseThrow(() -> unknown(metadata)));
     }
 
-    public static Partition led(Topics topics, PartitionEntry partition) {
-        return topics.admin()
-                .awaitLed(partition)
-                .orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
+    public static Partition led(LocalReplicas replicas, PartitionEntry partition) {
+        return replicas.awaitLed(partition).orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
     }
 
     /// The failure for a partition that this node does not know, which may be the node's fault.
-    public static RuntimeException unknown(Topics topics) {
-        return unknown(topics, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    public static RuntimeException unknown(MetadataCache metadata) {
+        return unknown(metadata, Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     /// The same with another `error`.
-    public static RuntimeException unknown(Topics topics, Errors error) {
-        return topics.seemsCurrent() ? error.exception() : stale();
+    public static RuntimeException unknown(MetadataCache metadata, Errors error) {
+        return metadata.seemsCurrent() ? error.exception() : stale();
     }
 
     /// Fails unless the node may respond from its catalogue, which needs no majority of the nodes.
-    public static void requireCurrent(Topics topics) {
-        if (!ofTopic(() -> topics.refresh(Deadline.after(REFRESH))).isSuccess()
-                && !topics.seemsCurrent()) {
+    public static void requireCurrent(MetadataCache metadata) {
+        if (!ofTopic(() -> metadata.refresh(Deadline.after(REFRESH))).isSuccess()
+                && !metadata.seemsCurrent()) {
             throw stale();
         }
     }

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.v1.CatalogueState;
 import proglog.topics.v1.PartitionEntry;
 
@@ -15,13 +16,13 @@ import proglog.topics.v1.PartitionEntry;
 /// A topic's id has the id of its first partition, which the catalogue never gives out again.
 public final class TopicIds {
 
-    private final Topics topics;
+    private final MetadataCache metadata;
     private volatile Map<Uuid, String> names =
             Map.of(); // may have deleted topics, or lack new ones
     private CatalogueState indexed = CatalogueState.getDefaultInstance(); // guarded by this
 
-    public TopicIds(Topics topics) {
-        this.topics = topics;
+    public TopicIds(MetadataCache metadata) {
+        this.metadata = metadata;
     }
 
     /// The id of the topic with these partitions.
@@ -36,7 +37,7 @@ public final class TopicIds {
     /// The partitions of the topic with `id`, and never those of a later topic of its name; empty
     /// if this node knows no such topic.
     public List<PartitionEntry> partitions(Uuid id) {
-        return name(id).map(topics::partitions)
+        return name(id).map(metadata::partitions)
                 .filter(found -> !found.isEmpty() && of(found).equals(id))
                 .orElse(List.of());
     }
@@ -55,15 +56,15 @@ public final class TopicIds {
         }
         return new RequestedTopic(
                 name(topic.id().get())
-                        .orElseThrow(() -> KafkaErrors.unknown(topics, Errors.UNKNOWN_TOPIC_ID)),
+                        .orElseThrow(() -> KafkaErrors.unknown(metadata, Errors.UNKNOWN_TOPIC_ID)),
                 topic.id());
     }
 
     /// A partition of the resolved `topic`, and never one of a later topic with the same name.
     public PartitionEntry partition(RequestedTopic topic, int index) {
         PartitionEntry found =
-                topics.partition(topic.name(), index)
-                        .orElseThrow(() -> KafkaErrors.unknown(topics));
+                metadata.partition(topic.name(), index)
+                        .orElseThrow(() -> KafkaErrors.unknown(metadata));
         // The topic had the id when it was resolved. If it still has it, it had it in between.
         if (topic.id().isPresent() && !has(topic.name(), topic.id().get())) {
             throw Errors.INCONSISTENT_TOPIC_ID.exception();
@@ -76,16 +77,16 @@ public final class TopicIds {
     }
 
     private boolean has(String topic, Uuid id) {
-        return topics.partition(topic, 0).filter(first -> of(first).equals(id)).isPresent();
+        return metadata.partition(topic, 0).filter(first -> of(first).equals(id)).isPresent();
     }
 
     @SuppressWarnings("ReferenceEquality") // equals would visit all partitions
     private synchronized Map<Uuid, String> currentNames() {
-        CatalogueState now = topics.catalogue();
+        CatalogueState now = metadata.catalogue();
         if (now != indexed) {
             Map<Uuid, String> index = new HashMap<>();
             now.getLogsMap().values().stream()
-                    .filter(partition -> Topics.isName(partition.getName()))
+                    .filter(partition -> PartitionNames.isTopic(partition.getName()))
                     .forEach(first -> index.put(of(first), first.getName()));
             names = index;
             indexed = now;

@@ -19,7 +19,8 @@ import org.apache.kafka.common.protocol.Errors;
 import proglog.OutcomeUnknownException;
 import proglog.kafka.produce.Presence;
 import proglog.kafka.protocol.Limits;
-import proglog.topics.Topics;
+import proglog.topics.GroupsPartition;
+import proglog.topics.Transactions;
 import proglog.topics.v1.ProducerEpoch;
 
 /// Keeps a late request to the coordinator from changing what its producer has done since.
@@ -37,7 +38,8 @@ public final class LateRequests {
     private static final long MAX_IDS = Runtime.getRuntime().maxMemory() >> 15; // 1 % of the heap
     private static final int LOCKS = 4096;
 
-    private final Topics topics;
+    private final GroupsPartition groups;
+    private final Transactions transactions;
     private final Supplier<OptionalLong> resignedNanos;
     private volatile OptionalLong evictedNanos = OptionalLong.empty();
     private final Striped<Lock> locks = Striped.lazyWeakLock(LOCKS); // of a check and its change
@@ -83,8 +85,12 @@ public final class LateRequests {
     private record Latest(long term, Map<Kind, Long> nanos) {}
 
     /// @param resignedNanos see `Coordinator.resignedNanos`
-    public LateRequests(Topics topics, Supplier<OptionalLong> resignedNanos) {
-        this.topics = topics;
+    public LateRequests(
+            GroupsPartition groups,
+            Transactions transactions,
+            Supplier<OptionalLong> resignedNanos) {
+        this.groups = groups;
+        this.transactions = transactions;
         this.resignedNanos = resignedNanos;
     }
 
@@ -130,7 +136,7 @@ public final class LateRequests {
 
     private Map<Kind, Long> timesOf(String id) {
         long term =
-                topics.ledGroups()
+                groups.led()
                         .orElseThrow(Errors.NOT_COORDINATOR::exception)
                         .consensus()
                         .leadership()
@@ -164,7 +170,7 @@ public final class LateRequests {
 
     // A fenced producer learns that at once, and the first producer of an id fences nobody.
     private boolean couldHarm(Step step, Sent sent) {
-        return topics.transactions()
+        return transactions
                 .describe(sent.id(), TransactionsApi.deadline())
                 .filter(state ->
                         step.kind == Kind.INIT || state.getProducer().equals(sent.producer()))

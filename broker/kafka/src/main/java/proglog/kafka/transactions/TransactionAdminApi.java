@@ -22,13 +22,15 @@ import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.ClientPattern;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.TransactionErrors;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
+import proglog.topics.Transactions;
 import proglog.topics.access.Need;
+import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.TransactionState;
 
 /// Lists, describes and aborts transactions, as `kafka-transactions` asks. Thread-safe.
-public record TransactionAdminApi(Topics topics) {
+public record TransactionAdminApi(MetadataCache metadata, Transactions transactions) {
 
     private static final Set<String> STATES =
             Set.of(
@@ -68,7 +70,7 @@ public record TransactionAdminApi(Topics topics) {
                                             .distinct()
                                             .toList())
                             .setTransactionStates(
-                                    topics.transactions().list(TransactionsApi.deadline()).stream()
+                                    transactions.list(TransactionsApi.deadline()).stream()
                                             .filter(
                                                     isWanted.and(state ->
                                                             caller.has(
@@ -120,7 +122,7 @@ public record TransactionAdminApi(Topics topics) {
                             throw Errors.INVALID_REQUEST.exception("the transactional id is empty");
                         }
                         describe(
-                                topics.transactions()
+                                transactions
                                         .describe(id, TransactionsApi.deadline())
                                         .orElseThrow(Errors.TRANSACTIONAL_ID_NOT_FOUND::exception),
                                 result,
@@ -144,13 +146,13 @@ public record TransactionAdminApi(Topics topics) {
                 .setTransactionStartTimeMs(began(state));
         for (String topic :
                 state.getPartitionsMap().values().stream()
-                        .map(Topics::ofLog)
+                        .map(PartitionNames::topic)
                         .distinct()
                         .sorted()
                         .filter(caller::sees)
                         .toList()) {
             TopicData shown = new TopicData().setTopic(topic);
-            List<PartitionEntry> partitions = topics.partitions(topic);
+            List<PartitionEntry> partitions = metadata.partitions(topic);
             for (int index = 0; index < partitions.size(); index++) {
                 if (state.containsPartitions(partitions.get(index).getId())) {
                     shown.partitions().add(index);
@@ -191,13 +193,11 @@ public record TransactionAdminApi(Topics topics) {
             throw Errors.INVALID_REQUEST.exception("only its producer can commit a transaction");
         }
         PartitionEntry partition =
-                topics.partition(topic, index).orElseThrow(() -> KafkaErrors.unknown(topics));
+                metadata.partition(topic, index).orElseThrow(() -> KafkaErrors.unknown(metadata));
         TransactionErrors.translating(() ->
-                topics.transactions()
-                        .abort(
-                                partition,
-                                TransactionErrors.producer(
-                                        marker.producerId(), marker.producerEpoch()),
-                                TransactionsApi.deadline()));
+                transactions.abort(
+                        partition,
+                        TransactionErrors.producer(marker.producerId(), marker.producerEpoch()),
+                        TransactionsApi.deadline()));
     }
 }

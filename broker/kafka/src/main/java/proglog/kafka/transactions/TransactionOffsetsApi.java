@@ -19,7 +19,7 @@ import proglog.kafka.produce.Presence;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.TransactionErrors;
-import proglog.topics.Topics;
+import proglog.topics.Transactions;
 import proglog.topics.v1.Group;
 import proglog.topics.v1.ProducerEpoch;
 
@@ -29,7 +29,7 @@ import proglog.topics.v1.ProducerEpoch;
 /// are pending before a rebalance gives their partitions to another member, which then waits for
 /// the transaction's end.
 public record TransactionOffsetsApi(
-        Topics topics, Coordinator coordinator, CommitsApi commits, LateRequests late) {
+        Transactions transactions, Coordinator coordinator, CommitsApi commits, LateRequests late) {
 
     private static final short ADDS_FROM = 5; // KIP-890
 
@@ -107,18 +107,17 @@ public record TransactionOffsetsApi(
                     return GroupExpiry.dated(change, led.store().clock().millis());
                 });
         var _ =
-                topics.transactions()
-                        .commitOffsets(
-                                request.transactionalId(),
-                                producer(request),
-                                offsets,
-                                version >= ADDS_FROM,
-                                propose ->
-                                        coordinator.with(led -> {
-                                            var _ = requireMember(led, request, change);
-                                            return propose.get();
-                                        }),
-                                TransactionsApi.deadline());
+                transactions.commitOffsets(
+                        request.transactionalId(),
+                        producer(request),
+                        offsets,
+                        version >= ADDS_FROM,
+                        propose ->
+                                coordinator.with(led -> {
+                                    var _ = requireMember(led, request, change);
+                                    return propose.get();
+                                }),
+                        TransactionsApi.deadline());
     }
 
     private static LongToIntFunction requireMember(

@@ -26,14 +26,16 @@ import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.TransactionErrors;
 import proglog.kafka.transactions.LateRequests.Sent;
 import proglog.kafka.transactions.LateRequests.Step;
-import proglog.topics.Topics;
+import proglog.topics.MetadataCache;
+import proglog.topics.Transactions;
 import proglog.topics.access.Need;
 import proglog.topics.v1.Group;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.ProducerEpoch;
 
 /// Serves the requests by which a producer begins and ends its transactions. Thread-safe.
-public record TransactionsApi(Topics topics, LateRequests late) {
+public record TransactionsApi(
+        MetadataCache metadata, Transactions transactions, LateRequests late) {
 
     private static final short BUMPS_FROM = 5; // KIP-890
     private static final Duration REFRESH = Duration.ofSeconds(1);
@@ -78,13 +80,12 @@ public record TransactionsApi(Topics topics, LateRequests late) {
                 new Sent(id, named, request, presence),
                 () -> {
                     ProducerEpoch producer =
-                            topics.transactions()
-                                    .init(
-                                            id,
-                                            caller.principal(),
-                                            request.transactionTimeoutMs(),
-                                            present,
-                                            deadline());
+                            transactions.init(
+                                    id,
+                                    caller.principal(),
+                                    request.transactionTimeoutMs(),
+                                    present,
+                                    deadline());
                     response.setProducerId(producer.getId())
                             .setProducerEpoch((short) producer.getEpoch());
                 });
@@ -102,8 +103,8 @@ public record TransactionsApi(Topics topics, LateRequests late) {
                 .anyMatch(topic ->
                         topic.partitions().stream()
                                 .anyMatch(index ->
-                                        topics.partition(topic.name(), index).isEmpty()))) {
-            var _ = KafkaErrors.ofTopic(() -> topics.refresh(Deadline.after(REFRESH)));
+                                        metadata.partition(topic.name(), index).isEmpty()))) {
+            var _ = KafkaErrors.ofTopic(() -> metadata.refresh(Deadline.after(REFRESH)));
         }
         boolean areAllValid = true;
         for (var topic : request.v3AndBelowTopics()) {
@@ -115,8 +116,8 @@ public record TransactionsApi(Topics topics, LateRequests late) {
                         KafkaErrors.ofGroup(() -> {
                             caller.require(Need.PRODUCE, topic.name());
                             partitions.add(
-                                    topics.partition(topic.name(), index)
-                                            .orElseThrow(() -> KafkaErrors.unknown(topics)));
+                                    metadata.partition(topic.name(), index)
+                                            .orElseThrow(() -> KafkaErrors.unknown(metadata)));
                             valid.add(result);
                         });
                 areAllValid &= error.isSuccess();
@@ -128,7 +129,7 @@ public record TransactionsApi(Topics topics, LateRequests late) {
                 TransactionErrors.producer(
                         request.v3AndBelowProducerId(), request.v3AndBelowProducerEpoch());
         Sent sent = new Sent(id, producer, request, presence);
-        Runnable add = () -> topics.transactions().add(id, producer, partitions, deadline());
+        Runnable add = () -> transactions.add(id, producer, partitions, deadline());
         Errors error =
                 areAllValid
                         ? TransactionErrors.of(() -> late.ifTimely(Step.ADD, sent, add)).error()
@@ -145,9 +146,8 @@ public record TransactionsApi(Topics topics, LateRequests late) {
         Group group = Group.newBuilder().setName(request.groupId()).build();
         Runnable add =
                 () ->
-                        topics.transactions()
-                                .commitOffsets(
-                                        id, producer, group, true, Supplier::get, deadline());
+                        transactions.commitOffsets(
+                                id, producer, group, true, Supplier::get, deadline());
         ApiError error =
                 TransactionErrors.of(() -> {
                     require(id, caller);
@@ -168,13 +168,12 @@ public record TransactionsApi(Topics topics, LateRequests late) {
         Runnable end =
                 () -> {
                     ProducerEpoch next =
-                            topics.transactions()
-                                    .end(
-                                            id,
-                                            producer,
-                                            request.committed(),
-                                            supportsEpochBump,
-                                            deadline());
+                            transactions.end(
+                                    id,
+                                    producer,
+                                    request.committed(),
+                                    supportsEpochBump,
+                                    deadline());
                     response.setProducerId(next.getId()).setProducerEpoch((short) next.getEpoch());
                 };
         ApiError error =

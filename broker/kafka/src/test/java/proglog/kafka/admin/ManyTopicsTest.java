@@ -49,7 +49,7 @@ final class ManyTopicsTest {
     @BeforeAll
     static void createTheFirstTopics(@TempDir Path directory) throws IOException {
         broker = LoneBroker.start(directory);
-        topics = new TopicsApi(broker.topics(), 1);
+        topics = new LoneAdmin(broker).topics;
         assertThat(create(false, ANYONE, "a", "b", "c")).containsOnly(Errors.NONE);
     }
 
@@ -76,14 +76,14 @@ final class ManyTopicsTest {
     }
 
     private static PartitionEntry first(String topic) {
-        return broker.topics().partitions(topic).getFirst();
+        return broker.metadata().partitions(topic).getFirst();
     }
 
     @Test
     void theCatalogueAllocatesTheIdsOfTheFirstTopics() {
         assertThat(Stream.of("a", "b", "c").map(name -> first(name).getId() - first("a").getId()))
                 .containsExactly(0L, 1L, 2L);
-        assertThat(broker.topics().catalogue().getOriginsList())
+        assertThat(broker.metadata().catalogue().getOriginsList())
                 .containsExactly((int) (first("a").getId() >>> Integer.SIZE));
     }
 
@@ -100,11 +100,11 @@ final class ManyTopicsTest {
                         Errors.NONE);
 
         assertThat(create(true, ANYONE, names)).isEqualTo(expected);
-        assertThat(broker.topics().all()).doesNotContainKeys("before", "after");
+        assertThat(broker.metadata().all()).doesNotContainKeys("before", "after");
         assertThat(create(false, ANYONE, names)).isEqualTo(expected);
-        assertThat(broker.topics().all()).doesNotContainKey("wide");
+        assertThat(broker.metadata().all()).doesNotContainKey("wide");
         assertThat(List.of("before", "after"))
-                .allMatch(name -> broker.topics().leader(first(name)).isPresent());
+                .allMatch(name -> broker.metadata().leader(first(name)).isPresent());
     }
 
     @Test
@@ -123,10 +123,7 @@ final class ManyTopicsTest {
             request.resources().add(resource);
         }
 
-        assertThat(
-                        new ConfigsApi(broker.topics(), 0, LoneBroker.ARRIVAL.own())
-                                .alter(request, ANYONE)
-                                .responses())
+        assertThat(new LoneAdmin(broker).configs.alter(request, ANYONE).responses())
                 .map(one -> Errors.forCode(one.errorCode()))
                 .containsExactly(Errors.NONE, Errors.INVALID_CONFIG, Errors.NONE);
         assertThat(first("c").getRetainMillis()).isEqualTo(90_000);
@@ -142,7 +139,12 @@ final class ManyTopicsTest {
         var expected = List.of(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.NONE);
 
         assertThat(
-                        new MetadataApi(broker.topics(), broker.ids(), 1, "test")
+                        new MetadataApi(
+                                        broker.metadata(),
+                                        broker.topics().admin(),
+                                        broker.ids(),
+                                        1,
+                                        "test")
                                 .describe(
                                         new MetadataRequest.Builder(names, true).build(),
                                         ANYONE,
@@ -155,13 +157,13 @@ final class ManyTopicsTest {
         assertThat(topics.grow(growth, ANYONE).results())
                 .map(one -> Errors.forCode(one.errorCode()))
                 .isEqualTo(expected);
-        assertThat(broker.topics().partitions("y")).hasSize(2);
+        assertThat(broker.metadata().partitions("y")).hasSize(2);
         assertThat(
                         topics.delete(new DeleteTopicsRequestData().setTopicNames(names), ANYONE)
                                 .responses())
                 .map(one -> Errors.forCode(one.errorCode()))
                 .isEqualTo(expected);
-        assertThat(broker.topics().all()).doesNotContainKeys("x", "y");
+        assertThat(broker.metadata().all()).doesNotContainKeys("x", "y");
     }
 
     @Test
@@ -187,6 +189,6 @@ final class ManyTopicsTest {
                                 new EmbeddedChannel(),
                                 () -> create(false, caller(Optional.of(rules)), "revoked", "kept")))
                 .containsExactly(Errors.TOPIC_AUTHORIZATION_FAILED, Errors.NONE);
-        assertThat(broker.topics().all()).containsKey("kept").doesNotContainKey("revoked");
+        assertThat(broker.metadata().all()).containsKey("kept").doesNotContainKey("revoked");
     }
 }

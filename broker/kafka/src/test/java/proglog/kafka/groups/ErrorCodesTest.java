@@ -68,9 +68,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.kafka.admin.AdminApis;
-import proglog.kafka.admin.ConfigsApi;
+import proglog.kafka.admin.LoneAdmin;
 import proglog.kafka.admin.MetadataApi;
-import proglog.kafka.admin.TopicsApi;
 import proglog.kafka.fetch.OffsetsApi;
 import proglog.kafka.network.MemoryPool;
 import proglog.kafka.produce.ProduceApi;
@@ -97,17 +96,15 @@ final class ErrorCodesTest {
 
     @AutoClose private static LoneBroker broker;
     @AutoClose private static Coordinator coordinator;
-    private static TopicsApi topics;
-    private static ConfigsApi configs;
+    private static LoneAdmin admin;
     private static CommitsApi commits;
 
     @BeforeAll
     static void createTopic(@TempDir Path directory) throws IOException {
         broker = LoneBroker.start(directory);
         coordinator = new Coordinator(GroupSource.of(broker.topics()));
-        topics = new TopicsApi(broker.topics(), 1);
-        configs = new ConfigsApi(broker.topics(), 0, LoneBroker.ARRIVAL.own());
-        commits = new CommitsApi(broker.topics(), broker.ids(), coordinator);
+        admin = new LoneAdmin(broker);
+        commits = new CommitsApi(broker.metadata(), broker.ids(), coordinator);
         var records =
                 MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1000, new byte[1]));
         var batch = KafkaBatch.validate(records.buffer(), KafkaBatch.MAX_WEIGHT);
@@ -115,8 +112,8 @@ final class ErrorCodesTest {
                 broker.create("orders", Map.of())
                         .log()
                         .append(batch.toBatch(), LoneBroker.deadline());
-        var _ = broker.topics().coordinator(LoneBroker.deadline());
-        LoneBroker.await(() -> broker.topics().ledGroups().isPresent());
+        var _ = broker.topics().groups().coordinator(LoneBroker.deadline());
+        LoneBroker.await(() -> broker.topics().groups().led().isPresent());
     }
 
     private CreatableTopicResult create(String name, int replicas, boolean onlyChecks) {
@@ -127,7 +124,7 @@ final class ErrorCodesTest {
                                 .setName(name)
                                 .setNumPartitions(1)
                                 .setReplicationFactor((short) replicas));
-        return topics.create(request, ANYONE).topics().find(name);
+        return admin.create(request, ANYONE).topics().find(name);
     }
 
     @Test
@@ -149,7 +146,7 @@ final class ErrorCodesTest {
                                 .setNumPartitions(10_001)
                                 .setReplicationFactor((short) 1));
 
-        assertThat(topics.create(request, ANYONE).topics())
+        assertThat(admin.create(request, ANYONE).topics())
                 .map(one -> Errors.forCode(one.errorCode()))
                 .containsExactly(Errors.POLICY_VIOLATION);
     }
@@ -166,13 +163,13 @@ final class ErrorCodesTest {
                                                 .setCount(count)));
         var deletion = new DeleteTopicsRequestData().setTopicNames(List.of("orders", "orders"));
 
-        assertThat(topics.grow(growth, ANYONE).results())
+        assertThat(admin.grow(growth, ANYONE).results())
                 .map(one -> Errors.forCode(one.errorCode()))
                 .containsOnly(Errors.INVALID_REQUEST);
-        assertThat(topics.delete(deletion, ANYONE).responses())
+        assertThat(admin.delete(deletion, ANYONE).responses())
                 .map(one -> Errors.forCode(one.errorCode()))
                 .containsExactly(Errors.INVALID_REQUEST);
-        assertThat(broker.topics().partitions("orders")).hasSize(1);
+        assertThat(broker.metadata().partitions("orders")).hasSize(1);
     }
 
     private List<Errors> alter(
@@ -188,7 +185,7 @@ final class ErrorCodesTest {
                                     .setConfigOperation(operation.id()));
             request.resources().add(resource);
         }
-        return configs.alter(request, ANYONE).responses().stream()
+        return admin.alter(request, ANYONE).responses().stream()
                 .map(one -> Errors.forCode(one.errorCode()))
                 .toList();
     }
@@ -216,7 +213,7 @@ final class ErrorCodesTest {
                                 Stream.of(times)
                                         .map(time -> new ListOffsetsPartition().setTimestamp(time))
                                         .toList());
-        return new OffsetsApi(broker.topics())
+        return new OffsetsApi(broker.metadata(), broker.topics().replicas())
                 .list(
                         new ListOffsetsRequestData().setTopics(List.of(topic)),
                         (short) version,
@@ -252,7 +249,13 @@ final class ErrorCodesTest {
 
     @Test
     void rejectsAnEpochWithoutAProducer() {
-        var api = new ProduceApi(broker.topics(), new MemoryPool(1), new MemoryPool(1));
+        var api =
+                new ProduceApi(
+                        broker.metadata(),
+                        broker.topics().replicas(),
+                        broker.topics().transactions(),
+                        new MemoryPool(1),
+                        new MemoryPool(1));
         var halved =
                 new InitProducerIdRequestData()
                         .setTransactionalId(null)
@@ -291,7 +294,11 @@ final class ErrorCodesTest {
                 new OffsetFetchRequestData()
                         .setGroups(List.of(new OffsetFetchRequestGroup().setTopics(null)));
         var fetched =
-                new OffsetFetchApi(commits.topics(), commits.ids(), commits.coordinator())
+                new OffsetFetchApi(
+                                broker.metadata(),
+                                broker.topics().transactions(),
+                                commits.ids(),
+                                commits.coordinator())
                         .fetch(
                                 OffsetFetchRequest.Builder.forTopicNames(all, false)
                                         .build((short) 7),
@@ -340,7 +347,7 @@ final class ErrorCodesTest {
         var request = new FindCoordinatorRequestData().setKeyType(CoordinatorType.SHARE.id());
 
         var response =
-                new FindCoordinatorApi(broker.topics())
+                new FindCoordinatorApi(broker.metadata(), broker.topics().groups())
                         .find(request, (short) 3, ANYONE, LoneBroker.ARRIVAL);
 
         assertThat(response.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
@@ -351,10 +358,10 @@ final class ErrorCodesTest {
     @ValueSource(shorts = {4, 5, 6})
     void namesTheCoordinatorForEachKeyThatTheClientMaySee(short version) {
         var request = new FindCoordinatorRequestData().setCoordinatorKeys(List.of("b", "a", "a"));
-        int self = broker.topics().brokerId("a");
+        int self = broker.metadata().brokerId("a");
 
         assertThat(
-                        new FindCoordinatorApi(broker.topics())
+                        new FindCoordinatorApi(broker.metadata(), broker.topics().groups())
                                 .find(request, version, consumerOf("groups/a"), LoneBroker.ARRIVAL)
                                 .coordinators())
                 .map(one -> one.key() + " " + Errors.forCode(one.errorCode()) + " " + one.nodeId())
@@ -364,7 +371,9 @@ final class ErrorCodesTest {
 
     private static DescribedGroup describeGroup(String name, int version) {
         return new GroupsApi(
-                        broker.topics(), coordinator, new GrowthNotices(broker.topics(), false))
+                        broker.topics().configs().brokerSettings(),
+                        coordinator,
+                        new GrowthNotices(broker.metadata(), false))
                 .describe(
                         new DescribeGroupsRequestData().setGroups(List.of(name)),
                         (short) version,
@@ -448,7 +457,7 @@ final class ErrorCodesTest {
             String seen, String deleted, Errors expected) {
         var request = new DeleteTopicsRequestData().setTopicNames(List.of(deleted));
 
-        assertThat(topics.delete(request, consumerOf("logs/" + seen)).responses())
+        assertThat(admin.delete(request, consumerOf("logs/" + seen)).responses())
                 .map(one -> Errors.forCode(one.errorCode()))
                 .containsExactly(expected);
     }
@@ -458,7 +467,7 @@ final class ErrorCodesTest {
         var asked = new MetadataRequestData().setIncludeClusterAuthorizedOperations(true);
 
         var response =
-                new MetadataApi(broker.topics(), broker.ids(), 0, "test")
+                new MetadataApi(broker.metadata(), broker.topics().admin(), broker.ids(), 0, "test")
                         .describe(
                                 new MetadataRequest(asked, (short) 10),
                                 consumerOf("logs/orders"),
@@ -476,7 +485,7 @@ final class ErrorCodesTest {
 
         var response =
                 (ElectLeadersResponseData)
-                        new AdminApis(broker.topics(), "test")
+                        new AdminApis(broker.topics(), LoneBroker.ARRIVAL.own(), 0, "test")
                                 .response(
                                         ElectLeadersRequest.parse(
                                                 MessageUtil.toByteBufferAccessor(
@@ -500,7 +509,7 @@ final class ErrorCodesTest {
                         .setResources(List.of(orders))
                         .setIncludeDocumentation(isWanted);
 
-        assertThat(configs.describe(request, ANYONE).results().getFirst().configs())
+        assertThat(admin.describe(request, ANYONE).results().getFirst().configs())
                 .map(one -> one.documentation() != null)
                 .containsOnly(isWanted);
     }

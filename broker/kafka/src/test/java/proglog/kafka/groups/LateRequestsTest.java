@@ -83,8 +83,8 @@ final class LateRequestsTest {
     static void start(@TempDir Path directory) throws IOException {
         broker = LoneBroker.start(directory);
         coordinator = new Coordinator(GroupSource.of(broker.topics()));
-        var _ = broker.topics().coordinator(LoneBroker.deadline());
-        LoneBroker.await(() -> broker.topics().ledGroups().isPresent());
+        var _ = broker.topics().groups().coordinator(LoneBroker.deadline());
+        LoneBroker.await(() -> broker.topics().groups().led().isPresent());
     }
 
     @BeforeEach

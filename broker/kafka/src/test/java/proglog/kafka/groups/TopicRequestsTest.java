@@ -68,8 +68,8 @@ final class TopicRequestsTest {
         broker = LoneBroker.start(directory);
         coordinator = new Coordinator(GroupSource.of(broker.topics()));
         Map.of("a", 3, "b", 1, "c", 2).forEach(TopicRequestsTest::create);
-        var _ = broker.topics().coordinator(LoneBroker.deadline());
-        LoneBroker.await(() -> broker.topics().ledGroups().isPresent());
+        var _ = broker.topics().groups().coordinator(LoneBroker.deadline());
+        LoneBroker.await(() -> broker.topics().groups().led().isPresent());
     }
 
     private static Caller caller(Predicate<String> isPermitted) {
@@ -98,7 +98,7 @@ final class TopicRequestsTest {
     }
 
     private static Uuid id(String topic) {
-        return TopicIds.of(broker.topics().partitions(topic));
+        return TopicIds.of(broker.metadata().partitions(topic));
     }
 
     private static Errors commit(String group, Uuid topic, int index, long offset, Caller caller) {
@@ -113,7 +113,7 @@ final class TopicRequestsTest {
                                 .setTopicId(topic)
                                 .setPartitions(List.of(partition)));
         var result =
-                new CommitsApi(broker.topics(), broker.ids(), coordinator)
+                new CommitsApi(broker.metadata(), broker.ids(), coordinator)
                         .commit(request, WITH_IDS, caller)
                         .topics()
                         .getFirst();
@@ -133,7 +133,11 @@ final class TopicRequestsTest {
         }
         var data = new OffsetFetchRequestData().setGroups(List.of(asked));
         var request = OffsetFetchRequest.Builder.forTopicIdsOrNames(data, false).build(WITH_IDS);
-        return new OffsetFetchApi(broker.topics(), broker.ids(), coordinator)
+        return new OffsetFetchApi(
+                        broker.metadata(),
+                        broker.topics().transactions(),
+                        broker.ids(),
+                        coordinator)
                 .fetch(request, caller).groups().getFirst().topics().stream()
                         .collect(
                                 Collectors.toMap(
@@ -149,7 +153,7 @@ final class TopicRequestsTest {
     }
 
     private static MetadataResponseTopic describe(Uuid id, Caller caller) {
-        return new MetadataApi(broker.topics(), broker.ids(), 1, "test")
+        return new MetadataApi(broker.metadata(), broker.topics().admin(), broker.ids(), 1, "test")
                 .describe(
                         MetadataRequest.Builder.forTopicIds(Set.of(id)).build(),
                         caller,
@@ -243,7 +247,7 @@ final class TopicRequestsTest {
         }
         var page =
                 (DescribeTopicPartitionsResponseData)
-                        new AdminApis(broker.topics(), "test")
+                        new AdminApis(broker.topics(), LoneBroker.ARRIVAL.own(), 0, "test")
                                 .response(
                                         new DescribeTopicPartitionsRequest(request),
                                         caller,

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.HostPort;
 import proglog.kafka.network.KafkaListener.Protocol;
-import proglog.topics.Topics.Broker;
+import proglog.topics.MetadataCache.Broker;
 
 public final class ArrivalTest {
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import proglog.topics.Topics.Broker;
+import proglog.topics.MetadataCache.Broker;
 
 final class BrokersTest {
 

@@ -68,7 +68,7 @@ final class FetchApiTest {
     @BeforeAll
     static void createTopic(@TempDir Path directory) throws IOException {
         broker = LoneBroker.start(directory);
-        ids = new TopicIds(broker.topics());
+        ids = new TopicIds(broker.metadata());
         Partition orders = broker.create("orders", Map.of());
         for (int i = 0; i < 4; i++) {
             append(orders, Compression.NONE);
@@ -84,7 +84,7 @@ final class FetchApiTest {
     private void handle(Request request, Connection connection) {
         handler.complete(Thread.currentThread());
         var asked = (FetchRequestData) request.body().orElseThrow().data();
-        new FetchApi(broker.topics(), ids, memory, sessions)
+        new FetchApi(broker.metadata(), broker.topics().replicas(), ids, memory, sessions)
                 .respond(request, asked, connection, LoneBroker.ARRIVAL);
     }
 
@@ -359,7 +359,7 @@ final class FetchApiTest {
     }
 
     private static FetchTopic byId(String topic, long offset) {
-        return from("", offset).setTopicId(TopicIds.of(broker.topics().partitions(topic)));
+        return from("", offset).setTopicId(TopicIds.of(broker.metadata().partitions(topic)));
     }
 
     private static void delete(String topic) {

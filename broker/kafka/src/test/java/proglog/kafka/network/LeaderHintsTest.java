@@ -30,7 +30,7 @@ final class LeaderHintsTest {
     static void createTopic(@TempDir Path directory) throws IOException {
         broker = LoneBroker.start(directory);
         orders = create("orders");
-        LoneBroker.await(() -> !Brokers.of(broker.topics()).listed().isEmpty());
+        LoneBroker.await(() -> !Brokers.of(broker.metadata()).listed().isEmpty());
     }
 
     private static PartitionEntry create(String topic) {
@@ -39,14 +39,14 @@ final class LeaderHintsTest {
 
     private int hintedEpoch(PartitionEntry partition, int version, Errors error) {
         PartitionData result = new PartitionData().setErrorCode(error.code());
-        new LeaderHints(broker.topics(), ArrivalTest.by("OUT", "IN:SSL OUT:SSL"), (short) version)
+        new LeaderHints(broker.metadata(), ArrivalTest.by("OUT", "IN:SSL OUT:SSL"), (short) version)
                 .add(partition, result, response);
         return result.currentLeader().leaderEpoch();
     }
 
     @Test
     void namesTheLeaderOnceWithItsTermAndTheClientsListener() {
-        long term = broker.topics().leader(orders).orElseThrow().term();
+        long term = broker.metadata().leader(orders).orElseThrow().term();
 
         assertThat(hintedEpoch(orders, 16, Errors.NOT_LEADER_OR_FOLLOWER)).isEqualTo(term);
         assertThat(hintedEpoch(orders, 16, Errors.FENCED_LEADER_EPOCH)).isEqualTo(term);

@@ -76,7 +76,13 @@ final class ProduceApiTest {
 
     @BeforeEach
     void createApi() {
-        api = new ProduceApi(broker.topics(), new MemoryPool(1 << 20), new MemoryPool(1 << 20));
+        api =
+                new ProduceApi(
+                        broker.metadata(),
+                        broker.topics().replicas(),
+                        broker.topics().transactions(),
+                        new MemoryPool(1 << 20),
+                        new MemoryPool(1 << 20));
         start = orders.log().offsets().next();
     }
 
@@ -151,7 +157,7 @@ final class ProduceApiTest {
     private static ProduceRequestData byId(String topic) {
         ProduceRequestData request = request(batch(KEYLESS), "");
         request.topicData()
-                .forEach(one -> one.setTopicId(TopicIds.of(broker.topics().partitions(topic))));
+                .forEach(one -> one.setTopicId(TopicIds.of(broker.metadata().partitions(topic))));
         return request;
     }
 
@@ -195,7 +201,12 @@ final class ProduceApiTest {
         IntStream.range(0, 600).forEach(_ -> results(client));
         api =
                 new ProduceApi(
-                        broker.topics(), new MemoryPool(1 << 20), new MemoryPool(1 << 20), 40_000);
+                        broker.metadata(),
+                        broker.topics().replicas(),
+                        broker.topics().transactions(),
+                        new MemoryPool(1 << 20),
+                        new MemoryPool(1 << 20),
+                        40_000);
 
         assertThat(error(produce(first.apply(600)))).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
         assertThat(produce(first.apply(0)).baseOffset()).as("a retry").isZero();
@@ -231,7 +242,7 @@ final class ProduceApiTest {
         assertThat(
                         LaterRoom.of(broker.topics(), 60_000)
                                 .obstacleToProducer(
-                                        broker.topics().partition("shared", 0).orElseThrow(),
+                                        broker.metadata().partition("shared", 0).orElseThrow(),
                                         shared,
                                         801,
                                         sink.principal()))

@@ -29,6 +29,7 @@ import proglog.security.MutualTls;
 import proglog.security.Subject;
 import proglog.security.TlsFiles;
 import proglog.security.cli.CertsCommand;
+import proglog.topics.MetadataCache;
 import proglog.topics.TopicServer;
 import proglog.topics.Topics;
 import proglog.topics.partition.Partition;
@@ -77,6 +78,7 @@ public record LoneBroker(Topics topics, TopicIds ids, Parts parts) implements Au
         var _ = log.consensus().awaitLeader(Limits.PATIENCE);
         var _ = logs.start(log, network, config, 64, ACL, Telemetry.off());
         logs.topics()
+                .metadata()
                 .announce(
                         List.of(
                                 ListenerReport.newBuilder()
@@ -84,8 +86,12 @@ public record LoneBroker(Topics topics, TopicIds ids, Parts parts) implements Au
                                         .setProtocol("SSL_OR_SASL_SSL")
                                         .setAddress(address)
                                         .build()));
-        await(logs.topics()::seemsCurrent);
-        return new LoneBroker(logs.topics(), new TopicIds(logs.topics()), parts);
+        await(logs.topics().metadata()::seemsCurrent);
+        return new LoneBroker(logs.topics(), new TopicIds(logs.topics().metadata()), parts);
+    }
+
+    public MetadataCache metadata() {
+        return topics.metadata();
     }
 
     public static Deadline deadline() {
@@ -98,7 +104,7 @@ public record LoneBroker(Topics topics, TopicIds ids, Parts parts) implements Au
 
     /// Creates a topic with one partition, and returns that partition.
     public Partition create(String topic, Map<String, String> settings) {
-        return topics.led(create(topic, 1, settings)).orElseThrow();
+        return topics.replicas().led(create(topic, 1, settings)).orElseThrow();
     }
 
     /// Creates a topic, waits for its leaders, and returns its first partition.
@@ -111,7 +117,11 @@ public record LoneBroker(Topics topics, TopicIds ids, Parts parts) implements Au
     }
 
     public void delete(String topic) {
-        var _ = topics.admin().batch(false).delete(topics.partitions(topic).getFirst()).get();
+        var _ =
+                topics.admin()
+                        .batch(false)
+                        .delete(topics.metadata().partitions(topic).getFirst())
+                        .get();
     }
 
     @Override

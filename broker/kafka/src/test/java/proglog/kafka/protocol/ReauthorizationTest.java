@@ -63,7 +63,7 @@ final class ReauthorizationTest {
             assertThatThrownBy(() -> create(broker, "revoked", () -> hasPermission.set(false)))
                     .isInstanceOf(TopicAuthorizationException.class);
 
-            assertThat(broker.topics().all()).containsOnlyKeys("permitted");
+            assertThat(broker.metadata().all()).containsOnlyKeys("permitted");
         }
     }
 }

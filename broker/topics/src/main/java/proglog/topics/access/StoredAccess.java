@@ -41,8 +41,8 @@ import proglog.topics.v1.UserEntry;
 /// The users and ACL rules that the cluster stores, as this node knows them. Thread-safe.
 ///
 /// The methods that change them check only the permission of [ClusterAcl#whilePermitted], and fail
-/// as those of `Topics` do. They return when all nodes use the change, or some seconds later, and
-/// then name the other nodes.
+/// as those of `ClusterAdmin` do. They return when all nodes use the change, or some seconds later,
+/// and then name the other nodes.
 public final class StoredAccess {
 
     /// The catalogue travels in one gRPC message, with room for its partitions.

@@ -181,7 +181,7 @@ public final class NodeStatuses {
     }
 
     // Readers take no lock, so the order matters. Placement needs the format and the zone of a node
-    // as soon as that node is up. Topics.brokers takes an address as proof that a report is stored.
+    // as soon as that node is up. MetadataCache takes an address as proof that a report is stored.
     private void store(String node, ReportView.Update update, long askedNanos) {
         NodeReport report = update.report();
         heardNanos.put(node, System.nanoTime());

@@ -8,7 +8,7 @@ import proglog.Bytes;
 /// What a Kafka producer says about a batch. It is stored as the condition of the first envelope.
 /// Immutable.
 ///
-/// @param producer from `Topics.newProducerId`; negative if the batch may be stored twice
+/// @param producer from `Transactions.newProducerId`; negative if the batch may be stored twice
 /// @param epoch increases when the producer resets its sequence numbers
 /// @param sequence the producer's number of the first record, from 0 on; 0 follows 2³¹ − 1
 /// @param latest the greatest timestamp in the batch
