@@ -51,7 +51,7 @@ final class AbsentOldNodeTest {
     @Tag("seconds")
     void aNodeThatStartsBesideItIsNotReadyAndNamesTheWay(@TempDir Path folder) throws IOException {
         try (TestAgents agents = TestAgents.in(folder);
-                LoggedLines logged = LoggedLines.of("proglog.named")) {
+                LoggedLines logged = LoggedLines.of("proglog.topics")) {
             agents.start("a");
             AgentConfig config = agents.config("old");
             try (MutualTls peers = MutualTls.open(config.peer());

@@ -28,7 +28,7 @@ import proglog.topics.v1.PartitionEntry;
 /// Commits the edits of a [TopicBatch], and waits for their effects. Thread-safe.
 ///
 /// @param calls merges the edits of concurrent calls, for a protocol that has a call for each topic
-public record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls) {
+record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls) {
 
     private static final Logger logger = LoggerFactory.getLogger(TopicChanges.class);
     private static final Duration PROPAGATION = Duration.ofSeconds(1);
@@ -36,7 +36,7 @@ public record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>
     private static final Duration REPORT_PERIOD = Duration.ofMillis(20);
     private static final Duration POLL_PERIOD = Duration.ofMillis(4);
 
-    public TopicChanges(Routes routes) {
+    TopicChanges(Routes routes) {
         this(routes, Optional.empty());
     }
 

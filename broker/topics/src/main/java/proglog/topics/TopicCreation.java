@@ -22,7 +22,7 @@ import proglog.topics.v1.PartitionEntry;
 /// @param requestId by which a retry is recognised
 /// @param settings of a new topic; further partitions inherit those of the first
 /// @param assignments of the partitions from `from` on; empty if the cluster chooses their nodes
-public record TopicCreation(
+record TopicCreation(
         String topic,
         int from,
         int to,
@@ -51,7 +51,7 @@ public record TopicCreation(
     ///
     /// @param checked its [#settings]
     /// @param adopts whether it [#mayAdopt] the topic, and the topic is empty
-    public List<PartitionEntry> applyTo(Placement after, TopicSettings checked, boolean adopts) {
+    List<PartitionEntry> applyTo(Placement after, TopicSettings checked, boolean adopts) {
         List<PartitionEntry> there = after.draft().partitions(topic);
         if (there.size() >= to && there.get(from).getRequestId() == requestId) {
             return there;

@@ -21,7 +21,7 @@ import proglog.topics.v1.PartitionEntry;
 
 /// A catalogue in which `Edits` create, configure, reassign and delete topics. Each of those
 /// methods is idempotent, and its cost depends only on its own topic. Not thread-safe.
-public final class TopicDraft implements Edit.Target {
+final class TopicDraft implements Edit.Target {
 
     private static final Duration ELECTION = Duration.ofSeconds(5);
 
@@ -31,7 +31,7 @@ public final class TopicDraft implements Edit.Target {
     private final Deadline elections;
     private @Nullable Descriptions reports;
 
-    public TopicDraft(TopicChanges changes, CatalogueState base, Deadline deadline) {
+    TopicDraft(TopicChanges changes, CatalogueState base, Deadline deadline) {
         this.changes = changes;
         this.placement = changes.routes().node().placement(base);
         this.draft = placement.draft();
@@ -53,7 +53,7 @@ public final class TopicDraft implements Edit.Target {
     }
 
     /// Returns all partitions of the topic.
-    public List<PartitionEntry> create(TopicCreation creation) {
+    List<PartitionEntry> create(TopicCreation creation) {
         PartitionEntry usual = changes.usual();
         TopicSettings settings =
                 new TopicSettings(usual)

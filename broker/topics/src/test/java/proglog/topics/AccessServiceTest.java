@@ -27,7 +27,7 @@ import proglog.topics.access.StoredAccess;
 import proglog.topics.access.TestRules;
 import proglog.topics.catalogue.Catalogue;
 import proglog.topics.catalogue.ClusterFormat;
-import proglog.topics.catalogue.CommandKind;
+import proglog.topics.catalogue.TestCatalogue;
 import proglog.topics.cluster.CatalogueEditor;
 import proglog.topics.cluster.NodeStatuses;
 import proglog.topics.cluster.RegistryEditor;
@@ -51,8 +51,8 @@ final class AccessServiceTest {
     private final Catalogue catalogue = new Catalogue(() -> {});
     private final AtomicLong index = new AtomicLong();
     private final InstantRaft raft =
-            new InstantRaft(command ->
-                    catalogue.apply(index.incrementAndGet(), CommandKind.content(command)));
+            new InstantRaft(
+                    command -> TestCatalogue.apply(catalogue, index.incrementAndGet(), command));
     private final NodeReport.Builder report =
             NodeReport.newBuilder()
                     .setFormat(ClusterFormat.OWN)

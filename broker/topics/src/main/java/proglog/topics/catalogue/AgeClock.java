@@ -100,7 +100,7 @@ public record AgeClock(AgeClockState state) {
     }
 
     /// The clock that stands from `from` on. If it stands already, the later time counts.
-    public AgeClock stopped(long from) {
+    AgeClock stopped(long from) {
         AgeClockState.Builder next = state.toBuilder();
         int last = state.getPausesCount() - 1;
         if (isStopped()) {

@@ -228,7 +228,7 @@ public final class Catalogue {
         show(applied);
     }
 
-    public void apply(long index, ByteBuffer command) {
+    void apply(long index, ByteBuffer command) {
         change(after(applied, decode(command), index));
     }
 

@@ -9,7 +9,7 @@ import proglog.CorruptLogException;
 public final class ClusterFormat {
 
     /// A partition has settings, and may be compacted or trimmed.
-    public static final int SETTINGS = 2;
+    static final int SETTINGS = 2;
 
     /// The catalogue has a registry of nodes, users and rules.
     static final int REGISTRY = 4;

@@ -154,7 +154,7 @@ public final class Holdings {
         return usage(limit, OF_A_PRINCIPAL, OF_A_FAMILY);
     }
 
-    public synchronized double usage(long limit, Share ofPrincipal, Share ofFamily) {
+    synchronized double usage(long limit, Share ofPrincipal, Share ofFamily) {
         return largest()
                 .map(Map.Entry::getValue)
                 .map(most ->

@@ -28,7 +28,7 @@ public final class PartitionIds {
     }
 
     /// The id with these halves.
-    public static long of(int origin, int counter) {
+    static long of(int origin, int counter) {
         return (long) origin << Integer.SIZE | Integer.toUnsignedLong(counter);
     }
 

@@ -25,7 +25,7 @@ public record PartitionEdit(String name, String group, UnaryOperator<PartitionEn
 
     /// Stores the ticket of `claim`. A replica that has had another ticket may have voted with
     /// files that are gone, so it is fenced. A claim that another one has overtaken does nothing.
-    public static PartitionEdit of(Claim claim) {
+    static PartitionEdit of(Claim claim) {
         return new PartitionEdit(
                 claim.getPartition(),
                 claim.getGroup(),

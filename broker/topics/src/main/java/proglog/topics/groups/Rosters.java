@@ -57,7 +57,7 @@ public final class Rosters {
         this.holdings = holdings;
     }
 
-    public Optional<Roster> find(String name) {
+    Optional<Roster> find(String name) {
         return Optional.ofNullable(byName.get(name)).map(Stored::decode);
     }
 

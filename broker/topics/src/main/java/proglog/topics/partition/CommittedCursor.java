@@ -17,7 +17,7 @@ import proglog.topics.transactions.PartitionTransactions;
 
 /// A cursor of a [CommittedLog]. It reads a record only after it has learned that the record is
 /// committed. Not thread-safe.
-public final class CommittedCursor implements LogCursor {
+final class CommittedCursor implements LogCursor {
 
     private static final int READ_THROUGH = 256; // a new cursor is cheaper than more records
     private static final Duration CHECK_PERIOD = Duration.ofSeconds(1);
@@ -35,7 +35,7 @@ public final class CommittedCursor implements LogCursor {
     private long recordsPosition;
 
     /// @param watch registers what runs when there may be more records
-    public CommittedCursor(
+    CommittedCursor(
             CommitLog log,
             PartitionTransactions transactions,
             Function<Runnable, Consensus.Registration> watch,

@@ -363,7 +363,7 @@ public final class ReplicaState implements LogExtension {
         return aborts;
     }
 
-    public PartitionTransactions transactions() {
+    PartitionTransactions transactions() {
         return transactions;
     }
 

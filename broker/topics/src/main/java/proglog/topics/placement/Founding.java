@@ -25,7 +25,7 @@ public record Founding(Placement placement) {
     }
 
     /// Adds to `partition` a replica on `node` that founds its Raft group.
-    public static void addFounder(PartitionEntry.Builder partition, ClusterNode node) {
+    static void addFounder(PartitionEntry.Builder partition, ClusterNode node) {
         partition.addCopiesBuilder().setNode(node.name()).setPhase(Phase.PHASE_FOUNDER);
         partition
                 .addFoundersBuilder()

@@ -70,13 +70,13 @@ public final class CoreLink {
     }
 
     /// Returns the former status.
-    public Optional<ReplicaStatus> publish(long id, Optional<ReplicaStatus> now) {
+    Optional<ReplicaStatus> publish(long id, Optional<ReplicaStatus> now) {
         var _ = now.filter(ReplicaStatus::isAwake).isPresent() ? awake.add(id) : awake.remove(id);
         return Optional.ofNullable(
                 now.isPresent() ? statuses.put(id, now.get()) : statuses.remove(id));
     }
 
-    public void publish(NodeCore.Status now) {
+    void publish(NodeCore.Status now) {
         ofNode = now;
     }
 

@@ -23,7 +23,7 @@ import proglog.topics.replicas.Replica.Values;
 public record EnvelopedLog(CommitLog log, Values values) implements CommitLog {
 
     /// The envelope of what a client has sent. Only this node may give it a condition.
-    public static Bytes stored(Bytes sent, Values values) {
+    static Bytes stored(Bytes sent, Values values) {
         if (values == Values.PLAIN) {
             return Message.of(sent).toEnvelope();
         }

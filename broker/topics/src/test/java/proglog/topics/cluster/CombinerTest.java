@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import proglog.LogUnavailableException;
-import proglog.topics.catalogue.ScriptedNode;
+import proglog.topics.replicas.ScriptedNode;
 
 final class CombinerTest {
 

@@ -16,7 +16,7 @@ import proglog.Deadline;
 import proglog.topics.InstantRaft;
 import proglog.topics.catalogue.Catalogue;
 import proglog.topics.catalogue.ClusterFormat;
-import proglog.topics.catalogue.CommandKind;
+import proglog.topics.catalogue.TestCatalogue;
 import proglog.topics.v1.Change;
 import proglog.topics.v1.NodeEntry;
 import proglog.topics.v1.NodeReport;
@@ -53,7 +53,7 @@ final class FormatGateTest {
     }
 
     private void apply(Bytes command) {
-        catalogue.apply(++index, CommandKind.content(command));
+        TestCatalogue.apply(catalogue, ++index, command);
     }
 
     private void commit(Change.Builder change) {
@@ -131,8 +131,8 @@ final class FormatGateTest {
                 Change.newBuilder()
                         .addPut(partition("old").putSettings("cleanup.policy", "compact")));
 
-        assertThat(later.mayUse(ClusterFormat.SETTINGS)).isTrue();
-        assertThat(later.mayUse(ClusterFormat.SETTINGS + 1)).isFalse();
+        assertThat(later.mayUse(TestCatalogue.FORMAT_OF_SETTINGS)).isTrue();
+        assertThat(later.mayUse(TestCatalogue.FORMAT_OF_SETTINGS + 1)).isFalse();
     }
 
     private static Change raise(int format) {

@@ -30,7 +30,7 @@ import proglog.topics.access.StoredAccess;
 import proglog.topics.access.TestRules;
 import proglog.topics.catalogue.Catalogue;
 import proglog.topics.catalogue.RegistryChanges;
-import proglog.topics.catalogue.ScriptedNode;
+import proglog.topics.replicas.ScriptedNode;
 import proglog.topics.v1.AccessGrpc;
 import proglog.topics.v1.Change;
 import proglog.topics.v1.PartitionEntry;

@@ -21,8 +21,8 @@ import proglog.topics.cluster.ReplicaSet;
 import proglog.topics.cluster.Risks;
 import proglog.topics.placement.Cancellation;
 import proglog.topics.placement.ExplicitAssignment;
-import proglog.topics.placement.Founding;
 import proglog.topics.placement.Placement;
+import proglog.topics.placement.TestFounders;
 import proglog.topics.placement.UncleanElection;
 import proglog.topics.v1.CatalogueState;
 import proglog.topics.v1.PartitionEntry;
@@ -73,7 +73,7 @@ final class Operator {
                 PartitionEntry.newBuilder().setName(name).setId(cluster.nextId(name));
         members.stream()
                 .limit(Assignments.REPLICATION_FACTOR)
-                .forEach(node -> Founding.addFounder(partition, node));
+                .forEach(node -> TestFounders.add(partition, node));
         if (cluster.nodes.stream().allMatch(node -> node.format == ClusterFormat.OWN)) {
             draft.raiseFormat(ClusterFormat.OWN);
             return Assignments.born(partition.build());

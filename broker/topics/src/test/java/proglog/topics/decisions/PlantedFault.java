@@ -12,11 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
-import proglog.topics.catalogue.Catalogue;
 
 /// A fault that is put into the core on purpose, to show that the simulator finds it. The changed
 /// source file is compiled into a directory of its own, so the core has no switch for it.
-public enum PlantedFault {
+enum PlantedFault {
     /// Commit 15abaa42 has fixed it.
     A_TICKET_COUNTS_WITHOUT_ITS_LOG(
             "FileView", "&& (hasLog || isUnopened)", "", "opens as a voter without"),
@@ -96,12 +95,12 @@ public enum PlantedFault {
     }
 
     /// A part of the message with which the simulator fails.
-    public String symptom() {
+    String symptom() {
         return symptom;
     }
 
     /// The source file with the fault. Line breaks and indentation do not matter to the search.
-    public String source() throws IOException {
+    String source() throws IOException {
         Pattern code =
                 Pattern.compile(
                         Arrays.stream(right.split(" ", -1))
@@ -118,7 +117,7 @@ public enum PlantedFault {
     }
 
     /// Runs the simulator on the faulty core, and returns the first failure or an empty text.
-    public String search(Path scratch, Duration patience)
+    String search(Path scratch, Duration patience)
             throws IOException, ReflectiveOperationException {
         String source = Files.writeString(scratch.resolve(file), source()).toString();
         if (ToolProvider.getSystemJavaCompiler()
@@ -150,16 +149,15 @@ public enum PlantedFault {
         return System.getProperty("java.class.path");
     }
 
-    /// Loads the package anew, because its classes see each other only within one loader.
+    /// Loads the module and its tests anew, except the generated messages. The classes of a package
+    /// see each other's hidden members only within one loader, and other packages use the core's
+    /// types.
     private static final class FaultyClasses extends URLClassLoader {
 
         FaultyClasses(Path faulty) throws IOException {
             super(
                     new URL[] {
-                        faulty.toUri().toURL(),
-                        origin(NodeCore.class),
-                        origin(Simulator.class),
-                        origin(Catalogue.class)
+                        faulty.toUri().toURL(), origin(NodeCore.class), origin(Simulator.class)
                     },
                     PlantedFault.class.getClassLoader());
         }
@@ -170,7 +168,7 @@ public enum PlantedFault {
 
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (!name.matches("proglog\\.named\\.[^.]+")) {
+            if (!name.startsWith("proglog.topics.") || name.startsWith("proglog.topics.v1.")) {
                 return super.loadClass(name, resolve);
             }
             synchronized (getClassLoadingLock(name)) {

@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 /// @param outage how long each fault lasts at least
 /// @param isSettledFirst whether the faults wait until the partitions are quiescent, or meet their
 ///   creation
-public record Scenario(
+record Scenario(
         long seed,
         int nodes,
         int oldNodes,
@@ -30,7 +30,7 @@ public record Scenario(
         Duration replaceAfter) {
 
     /// A kind of fault. [Nemesis] has their effects.
-    public enum Trouble {
+    enum Trouble {
         KILL,
         KILL_ALL,
         STOP,
@@ -59,7 +59,7 @@ public record Scenario(
 
     /// Most seeds are small, because a small cluster shows the same races at less cost. One of 200
     /// has up to 100 partitions, and one of 10,000 has thousands.
-    public static Scenario of(long seed) {
+    static Scenario of(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         boolean isHuge = seed % 10_000 == 9_999;
         boolean isLarge = seed % 200 == 199;
@@ -92,7 +92,7 @@ public record Scenario(
 
     /// As in the step `torture-idle-busy`: idle partitions are quiescent on three nodes, a few are
     /// in use, and a fault strikes while each node gets only `cores`.
-    public static Scenario overload(long seed, Trouble trouble, int partitions, double cores) {
+    static Scenario overload(long seed, Trouble trouble, int partitions, double cores) {
         return new Scenario(
                 seed,
                 3,

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import proglog.consensus.ClusterNode;
 import proglog.topics.catalogue.ClusterFormat;
-import proglog.topics.catalogue.PartitionIds;
+import proglog.topics.catalogue.TestCatalogue;
 import proglog.topics.placement.DiskRoom;
 import proglog.topics.placement.Draft;
 import proglog.topics.placement.Placement;
@@ -69,7 +69,7 @@ final class SimulatedCluster {
 
     /// Allocates the id of a new partition.
     long nextId(String name) {
-        long id = PartitionIds.of(SimulatedCatalogue.ORIGIN, names.size() + 1);
+        long id = TestCatalogue.partitionId(SimulatedCatalogue.ORIGIN, names.size() + 1);
         names.put(id, name);
         return id;
     }

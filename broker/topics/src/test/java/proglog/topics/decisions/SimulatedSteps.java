@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import proglog.topics.catalogue.Assignments;
 import proglog.topics.cluster.PartitionEdit;
 import proglog.topics.cluster.ReplicaSet;
+import proglog.topics.cluster.TestEdits;
 import proglog.topics.placement.Replacement;
 import proglog.topics.v1.CatalogueState;
 import proglog.topics.v1.PartitionEntry;
@@ -75,7 +76,7 @@ final class SimulatedSteps {
         private void take() {
             switch (step.work()) {
                 case Step.OnFiles files -> onDisk(CpuBudget.FILES / 2, () -> change(files));
-                case Step.StoreClaim(var claim) -> edit(PartitionEdit.of(claim));
+                case Step.StoreClaim(var claim) -> edit(TestEdits.storing(claim));
                 case Step.Seed(var partition) -> onDisk(CpuBudget.OPEN, () -> seed(partition));
                 case Step.Open open -> onDisk(CpuBudget.OPEN, () -> open(open));
                 case Step.Close _ -> close();

@@ -5,11 +5,11 @@ import static proglog.topics.decisions.Timeline.SECOND;
 
 import com.google.common.base.Throwables;
 import java.util.Optional;
-import proglog.topics.catalogue.PartitionIds;
+import proglog.topics.catalogue.TestCatalogue;
 
 /// One run: the partitions are created, the faults strike, and the cluster has to become whole
 /// again. The scenario decides everything, so the same seed is the same run.
-public final class Simulation {
+final class Simulation {
 
     // The cluster gets so much to become whole: a fixed part, and a part for each partition.
     private static final long TIME = 90 * SECOND;
@@ -22,7 +22,7 @@ public final class Simulation {
     /// What it took to become whole after the faults.
     ///
     /// @param failure with its story; empty if all checks have passed
-    public record Outcome(long nanos, long steps, Optional<String> failure) {}
+    record Outcome(long nanos, long steps, Optional<String> failure) {}
 
     private final SimulatedCluster cluster;
     private final Operator operator;
@@ -38,7 +38,7 @@ public final class Simulation {
         this.period = SECOND / 2 + scenario.partitions() * MILLISECOND;
     }
 
-    public static Outcome run(Scenario scenario) {
+    static Outcome run(Scenario scenario) {
         Simulation first = new Simulation(scenario, Optional.empty());
         try {
             return first.run();
@@ -49,10 +49,11 @@ public final class Simulation {
     }
 
     /// The story of a run, whether or not it fails, about the partition with the `number`-th id.
-    public static String tell(Scenario scenario, int number) {
+    static String tell(Scenario scenario, int number) {
         Simulation told =
                 new Simulation(
-                        scenario, Optional.of(PartitionIds.of(SimulatedCatalogue.ORIGIN, number)));
+                        scenario,
+                        Optional.of(TestCatalogue.partitionId(SimulatedCatalogue.ORIGIN, number)));
         try {
             var _ = told.run();
         } catch (Violation failure) {

@@ -47,8 +47,8 @@ public final class Simulator {
     }
 
     /// The story of a seed in [`first`, `end`) that fails.
-    public static Optional<String> firstFailure(
-            long first, long end, int threads, PrintStream progress) throws InterruptedException {
+    static Optional<String> firstFailure(long first, long end, int threads, PrintStream progress)
+            throws InterruptedException {
         AtomicLong next = new AtomicLong(first);
         Queue<String> failures = new ConcurrentLinkedQueue<>();
         Runnable work =

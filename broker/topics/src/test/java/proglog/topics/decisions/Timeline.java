@@ -4,11 +4,11 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /// The simulated clock, and what is to happen when. All times are in nanoseconds.
-public final class Timeline {
+final class Timeline {
 
     static final long MICROSECOND = 1_000;
     static final long MILLISECOND = 1_000_000;
-    public static final long SECOND = 1_000_000_000;
+    static final long SECOND = 1_000_000_000;
 
     private record Event(long nanos, long order, Runnable work) implements Comparable<Event> {
         @Override

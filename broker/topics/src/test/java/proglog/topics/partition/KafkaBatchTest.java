@@ -2,7 +2,6 @@ package proglog.topics.partition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
@@ -32,8 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import proglog.Bytes;
 import proglog.loadbalance.Message;
 import proglog.logs.v1.Envelope;
-import proglog.topics.replicas.EnvelopedLog;
-import proglog.topics.replicas.Replica.Values;
 
 final class KafkaBatchTest {
 
@@ -140,15 +137,6 @@ final class KafkaBatchTest {
         assertThat(stored(sent))
                 .map(Bytes::asByteBuffer)
                 .containsExactly(all(CompressionType.LZ4).buffer());
-    }
-
-    @Test
-    void cannotBeForgedByAClientOfEnvelopes() {
-        Bytes batch = stored(all(CompressionType.NONE)).getFirst();
-
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> EnvelopedLog.stored(batch, Values.ENVELOPES));
-        assertThat(KafkaHeader.in(EnvelopedLog.stored(batch, Values.PLAIN))).isEmpty();
     }
 
     @Test

@@ -36,6 +36,7 @@ import proglog.topics.catalogue.AgeClock;
 import proglog.topics.catalogue.CleanupPolicy;
 import proglog.topics.catalogue.DiskAdmission;
 import proglog.topics.catalogue.TopicSettings;
+import proglog.topics.transactions.PartitionTransactions;
 import proglog.topics.v1.PartitionEntry;
 
 /// The only replica of a partition, on the real engine, whose clock and cleaner a test drives.
@@ -167,6 +168,12 @@ public record LoneReplica(
             }
         }
         return all;
+    }
+
+    /// A cursor from the offset 0 on, which takes the outcomes from `transactions`. Nothing wakes
+    /// it.
+    public LogCursor followCommitted(PartitionTransactions transactions) {
+        return new CommittedCursor(log, transactions, _ -> () -> {}, 0);
     }
 
     public Path compactedFile() {

@@ -136,16 +136,10 @@ final class ReplicaStateTest {
         state = new ReplicaState(PARTITION, new DiskAdmission());
         state.restore(snapshot);
 
-        assertThat(state.groups().rosters().find("billing"))
-                .contains(roster.setEpoch(3).addMembers(ann).build());
-        assertThat(
-                        new GroupStore(
-                                        new InstantRaft(_ -> {}).consensus(),
-                                        state.groups(),
-                                        Instant::now)
-                                .bytes())
-                .isPositive()
-                .isEqualTo(bytes);
+        GroupStore restored =
+                new GroupStore(new InstantRaft(_ -> {}).consensus(), state.groups(), Instant::now);
+        assertThat(restored.roster("billing")).contains(roster.setEpoch(3).addMembers(ann).build());
+        assertThat(restored.bytes()).isPositive().isEqualTo(bytes);
     }
 
     @Test

@@ -26,6 +26,7 @@ import proglog.Producers;
 import proglog.topics.catalogue.AgeClock;
 import proglog.topics.catalogue.CommandKind;
 import proglog.topics.catalogue.Holder;
+import proglog.topics.catalogue.TestCatalogue;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.Recovery;
 
@@ -201,8 +202,7 @@ final class SequencesTest {
     void recognizesARetryAfterAMonthInABackup() {
         applied(YOUNG, 0, 0, 0);
         sequences.use(
-                AgeClock.RUNNING
-                        .stopped(millis)
+                TestCatalogue.stopped(AgeClock.RUNNING, millis)
                         .started(millis + 30 * DAY)
                         .heldFor(Duration.ZERO, 0));
 

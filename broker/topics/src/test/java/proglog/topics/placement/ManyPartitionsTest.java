@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -12,9 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.consensus.ClusterNode;
 import proglog.grpc.RejectedException;
-import proglog.topics.TopicCreation;
+import proglog.topics.TestTopics;
 import proglog.topics.catalogue.PartitionNames;
-import proglog.topics.catalogue.TopicSettings;
 import proglog.topics.v1.CatalogueState;
 import proglog.topics.v1.PartitionEntry;
 
@@ -41,12 +39,7 @@ final class ManyPartitionsTest {
 
     private static CatalogueState created(CatalogueState all, String topic, int partitions) {
         Placement placement = placement(all);
-        var _ =
-                new TopicCreation(topic, 0, partitions, 7, Map.of(), false, List.of())
-                        .applyTo(
-                                placement,
-                                new TopicSettings(PartitionEntry.getDefaultInstance()),
-                                false);
+        var _ = TestTopics.add(placement, topic, 0, partitions);
         return placement.all();
     }
 

@@ -26,7 +26,6 @@ import proglog.consensus.ReplicatedLog;
 import proglog.loadbalance.Message;
 import proglog.topics.CrashingDisk;
 import proglog.topics.catalogue.Assignments;
-import proglog.topics.catalogue.ScriptedNode;
 import proglog.topics.cluster.PartitionEdit;
 import proglog.topics.partition.LoneReplica;
 import proglog.topics.v1.PartitionEntry;

@@ -14,7 +14,6 @@ import proglog.LoggedLines;
 import proglog.consensus.PeerNetwork;
 import proglog.topics.catalogue.Catalogue;
 import proglog.topics.catalogue.ClusterFormat;
-import proglog.topics.catalogue.ScriptedNode;
 import proglog.topics.partition.LoneReplica;
 import proglog.topics.v1.CatalogueState;
 import proglog.topics.v1.Change;

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.consensus.PeerNetwork;
-import proglog.topics.catalogue.ScriptedNode;
 import proglog.topics.partition.LoneReplica;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.ReplicaEntry;

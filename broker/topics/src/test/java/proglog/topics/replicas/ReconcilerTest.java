@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -17,16 +15,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import proglog.Deadline;
 import proglog.background.BackgroundFailures;
 import proglog.consensus.PeerNetwork;
-import proglog.topics.TopicChanges;
-import proglog.topics.TopicCreation;
-import proglog.topics.TopicDraft;
 import proglog.topics.catalogue.Assignments;
 import proglog.topics.catalogue.Catalogue;
 import proglog.topics.catalogue.ClusterFormat;
-import proglog.topics.catalogue.ScriptedNode;
 import proglog.topics.decisions.NodeEvent;
 import proglog.topics.decisions.Step;
 import proglog.topics.partition.LoneReplica;
@@ -189,21 +182,6 @@ final class ReconcilerTest {
 
         assertThat(open(first)).isNotSameAs(replica);
         assertThat(ReplicaFiles.of(directory, 1).ticket()).isEqualTo(ticket);
-    }
-
-    @Test
-    void namesTheFirstLeaderOfANewPartition() {
-        node.reports(PartitionEntry.getDefaultInstance(), ReplicaReport.getDefaultInstance());
-        ScriptedNode.await(() -> node.context.reports().of("b").isPresent());
-        var draft =
-                new TopicDraft(
-                        new TopicChanges(new Routes(node.context, reconciler)),
-                        node.catalogue.state(),
-                        Deadline.never());
-
-        var created = draft.create(new TopicCreation("t", 0, 2, 7, Map.of(), false, List.of()));
-
-        assertThat(created).extracting(PartitionEntry::getFirstLeader).containsExactly("b", "b");
     }
 
     @Test

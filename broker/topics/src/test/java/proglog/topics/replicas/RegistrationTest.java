@@ -16,7 +16,6 @@ import proglog.Deadline;
 import proglog.consensus.PeerNetwork;
 import proglog.topics.catalogue.BrokerIds;
 import proglog.topics.catalogue.NodeEntries;
-import proglog.topics.catalogue.ScriptedNode;
 import proglog.topics.partition.LoneReplica;
 import proglog.topics.v1.Registry;
 

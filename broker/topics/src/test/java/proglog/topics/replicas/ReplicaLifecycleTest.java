@@ -28,7 +28,6 @@ import proglog.loadbalance.Message;
 import proglog.topics.catalogue.Assignments;
 import proglog.topics.catalogue.Catalogue;
 import proglog.topics.catalogue.ClusterFormat;
-import proglog.topics.catalogue.ScriptedNode;
 import proglog.topics.decisions.NodeEvent;
 import proglog.topics.partition.LoneReplica;
 import proglog.topics.partition.Partition;

@@ -21,7 +21,6 @@ import proglog.consensus.PeerNetwork;
 import proglog.loadbalance.Message;
 import proglog.topics.catalogue.Assignments;
 import proglog.topics.catalogue.BrokerIds;
-import proglog.topics.catalogue.ScriptedNode;
 import proglog.topics.cluster.NodeStatuses;
 import proglog.topics.cluster.RegistryEditor;
 import proglog.topics.cluster.RegistrySpread;

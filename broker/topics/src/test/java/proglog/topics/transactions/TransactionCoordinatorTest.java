@@ -25,7 +25,8 @@ import proglog.topics.DoubtedClock;
 import proglog.topics.InstantRaft;
 import proglog.topics.catalogue.AgeClock;
 import proglog.topics.catalogue.CommandKind;
-import proglog.topics.catalogue.ScriptedNode;
+import proglog.topics.catalogue.TestCatalogue;
+import proglog.topics.replicas.ScriptedNode;
 import proglog.topics.v1.Commit;
 import proglog.topics.v1.Group;
 import proglog.topics.v1.JoinRequest;
@@ -289,7 +290,7 @@ final class TransactionCoordinatorTest {
     void anIdDoesNotAgeInABackupAndItsExpiryIsLogged() {
         init("idle");
         ageClock =
-                ageClock.stopped(millis.get())
+                TestCatalogue.stopped(ageClock, millis.get())
                         .started(millis.addAndGet(Duration.ofDays(30).toMillis()));
         millis.addAndGet(Duration.ofDays(6).toMillis());
         coordinator.sweep();
@@ -400,7 +401,8 @@ final class TransactionCoordinatorTest {
         sweepAfter(Duration.ofMinutes(1));
         assertThat(store.find("job-00").getPhase()).isEqualTo(Transaction.DEAD);
         store.restore(store.snapshot());
-        ageClock = ageClock.stopped(millis.get()); // a month in a backup does not count
+        ageClock =
+                TestCatalogue.stopped(ageClock, millis.get()); // a month in a backup does not count
         ageClock = ageClock.started(millis.addAndGet(Duration.ofDays(30).toMillis()));
         sweepAfter(Duration.ofDays(6));
 

@@ -50,7 +50,6 @@ import proglog.topics.catalogue.AgeClock;
 import proglog.topics.catalogue.CommandKind;
 import proglog.topics.groups.GroupStore;
 import proglog.topics.partition.ActiveProducer;
-import proglog.topics.partition.CommittedCursor;
 import proglog.topics.partition.CommittedLog;
 import proglog.topics.partition.Eviction;
 import proglog.topics.partition.KafkaBatch;
@@ -220,13 +219,12 @@ final class TransactionalReplicaTest {
         writeAroundAnAbort();
         AtomicLong compactedEnd = new AtomicLong(4);
         PartitionTransactions transactions = new PartitionTransactions(compactedEnd::get);
-        try (LogCursor cursor =
-                new CommittedCursor(replica.log(), transactions, _ -> () -> {}, 0)) {
+        try (LogCursor cursor = replica.followCommitted(transactions)) {
             assertThat(cursor.next().offset()).isZero();
 
             // Retention deletes the compacted part, and a leader that has none sends its snapshot.
             compactedEnd.set(0);
-            transactions.restore(replica.state().transactions().snapshot(), 0);
+            transactions.restore(replica.partition().transactions().snapshot(), 0);
             transactions.restored(4);
 
             assertThat(cursor.next().offset()).isEqualTo(2);
@@ -367,7 +365,7 @@ final class TransactionalReplicaTest {
         replica.snapshot();
         close();
         open();
-        assertThat(replica.state().transactions().committedFrom(0))
+        assertThat(replica.partition().transactions().committedFrom(0))
                 .isEqualTo(new Committed(1, List.of(new OffsetRange(0, 1))));
 
         isReachable = false;
@@ -377,7 +375,7 @@ final class TransactionalReplicaTest {
         open();
         isReachable = true;
         tickUntil("app", Phase.PHASE_COMPLETE_COMMIT);
-        replica.await(() -> replica.state().transactions().committedFrom(1).end() == 2);
+        replica.await(() -> replica.partition().transactions().committedFrom(1).end() == 2);
     }
 
     @Test
@@ -414,7 +412,7 @@ final class TransactionalReplicaTest {
         now = now.plusSeconds(60);
         tickUntil("app", Phase.PHASE_COMPLETE_ABORT);
 
-        assertThat(replica.state().transactions().isAborted(0)).isTrue();
+        assertThat(replica.partition().transactions().isAborted(0)).isTrue();
         assertThatThrownBy(() -> append(producer, 1, "b"))
                 .hasMessageContaining("no open transaction");
 

@@ -1,4 +1,4 @@
-package proglog.topics;
+package proglog.topics.decisions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,10 +7,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import proglog.topics.decisions.PlantedFault;
-import proglog.topics.decisions.Scenario;
-import proglog.topics.decisions.Simulation;
-import proglog.topics.decisions.Simulator;
 
 /// The nodes' real cores under the faults of the [Simulator]. `SIMULATOR_SEEDS=17` in the
 /// environment runs one seed, and `SIMULATOR_SEEDS=0-999` many.

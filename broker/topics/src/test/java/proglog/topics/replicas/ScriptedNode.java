@@ -1,9 +1,7 @@
-package proglog.topics.catalogue;
+package proglog.topics.replicas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,15 +27,17 @@ import proglog.consensus.Leadership;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.jraft.JRaftGroups;
 import proglog.observability.Telemetry;
+import proglog.topics.catalogue.Assignments;
+import proglog.topics.catalogue.Catalogue;
+import proglog.topics.catalogue.ClusterFormat;
+import proglog.topics.catalogue.DiskAdmission;
+import proglog.topics.catalogue.DiskSpace;
+import proglog.topics.catalogue.TestCatalogue;
 import proglog.topics.cluster.CatalogueEditor;
 import proglog.topics.cluster.Listing;
 import proglog.topics.cluster.NodeStatuses;
 import proglog.topics.decisions.NodeCore;
 import proglog.topics.partition.LoneReplica;
-import proglog.topics.replicas.CoreLink;
-import proglog.topics.replicas.Reconciler;
-import proglog.topics.replicas.ReplicaContext;
-import proglog.topics.v1.CatalogueState;
 import proglog.topics.v1.Change;
 import proglog.topics.v1.NodeReport;
 import proglog.topics.v1.PartitionEntry;
@@ -146,23 +146,12 @@ public final class ScriptedNode {
     }
 
     public synchronized void commit(Bytes command) {
-        catalogue.apply(++index, CommandKind.content(command));
+        TestCatalogue.apply(catalogue, ++index, command);
     }
 
-    /// Applies `change` as format 7 did, so that a new partition keeps its id, and raises the
-    /// format afterwards.
+    /// Applies `change` so that a new partition keeps its id.
     public synchronized void commit(Change.Builder change) {
-        CatalogueState before = catalogue.state().toBuilder().clearFormat().build();
-        change.setPlacement(before.getPlacement());
-        CatalogueState after =
-                Catalogue.after(before, change.build(), ++index).toBuilder()
-                        .setFormat(ClusterFormat.OLDEST)
-                        .build();
-        try {
-            catalogue.restore(Map.of(CommandKind.CATALOGUE, after.toByteArray()));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        TestCatalogue.applyKeepingIds(catalogue, ++index, change);
     }
 
     public static void await(BooleanSupplier condition) {

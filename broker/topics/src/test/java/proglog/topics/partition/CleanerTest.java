@@ -1,4 +1,4 @@
-package proglog.topics.catalogue;
+package proglog.topics.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -40,8 +40,9 @@ import proglog.storage.SealedStore;
 import proglog.storage.cli.LogCommand;
 import proglog.topics.DoubtedClock;
 import proglog.topics.StoppedTopics;
-import proglog.topics.partition.LoneReplica;
-import proglog.topics.partition.StartOffset;
+import proglog.topics.catalogue.AgeClock;
+import proglog.topics.catalogue.CleanupPolicy;
+import proglog.topics.catalogue.TestCatalogue;
 import proglog.topics.v1.PartitionEntry;
 
 @Tag("seconds")
@@ -146,7 +147,8 @@ final class CleanerTest {
         assertThat(cleanedAfter(20)).containsExactly(1L, 2L);
         append("b");
 
-        replica.state().configure(chosen, AgeClock.RUNNING.stopped(0), now.toEpochMilli());
+        replica.state()
+                .configure(chosen, TestCatalogue.stopped(AgeClock.RUNNING, 0), now.toEpochMilli());
         assertThat(cleanedAfter(1000)).containsExactly(1L, 2L, 3L);
 
         replica.state().configure(chosen, AgeClock.RUNNING, now.toEpochMilli());

@@ -1,4 +1,4 @@
-package proglog.topics;
+package proglog.topics.groups;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,10 +18,9 @@ import org.junit.jupiter.api.Test;
 import proglog.Bytes;
 import proglog.consensus.Share;
 import proglog.logs.v1.GroupInfo;
-import proglog.logs.v1.LogInfo;
+import proglog.topics.InstantRaft;
 import proglog.topics.catalogue.CommandKind;
-import proglog.topics.groups.GroupDescriptions;
-import proglog.topics.groups.GroupStore;
+import proglog.topics.catalogue.TestCatalogue;
 import proglog.topics.v1.Commit;
 import proglog.topics.v1.Generation;
 import proglog.topics.v1.Group;
@@ -123,77 +122,6 @@ final class GroupStoreTest {
         assertThat(store.positions(SECOND)).isEqualTo(Map.of("group:left", 2L));
     }
 
-    // Each group with its position and its lag. Both partitions have the offsets [2, 10).
-    private List<String> lagging(String partition, int most) {
-        var groups =
-                new LaggingGroups(
-                        Map.of("orders", FIRST, "orders:1", SECOND),
-                        one ->
-                                LogInfo.newBuilder()
-                                        .setName(one.getName())
-                                        .setLeader("a")
-                                        .setFirst(2)
-                                        .setNext(10)
-                                        .build(),
-                        most);
-        store.described().forEach(groups::add);
-        return groups.in(partition).stream()
-                .map(one ->
-                        "%s %s %s"
-                                .formatted(
-                                        one.group(), one.position(), one.row().lag().orElseThrow()))
-                .toList();
-    }
-
-    @Test
-    void aPartitionWithoutACommitLagsByAllItsRecords() {
-        commit("a", 7, 9);
-        commit("b", 7, 3);
-        commit("b", 8, 10);
-        commit("c", 7, 4);
-
-        assertThat(lagging("orders", 2)).containsExactly("b 3 7", "c 4 6");
-        assertThat(lagging("orders:1", 3)).containsExactly("a -1 8", "c -1 8", "b 10 0");
-    }
-
-    @Test
-    void abandonedGroupsDoNotHideOneThatWasUsedLately() {
-        commit("abandoned", 7, 3);
-        Commit recent =
-                Commit.newBuilder().setOffset(9).setMillis(System.currentTimeMillis()).build();
-        change(group("crashed").putCommits(7, recent));
-
-        assertThat(lagging("orders", 1)).containsExactly("crashed 9 1");
-    }
-
-    @Test
-    void aSubscriptionCountsWithoutAnAssignmentOrACommit() {
-        ByteBuffer subscription = ByteBuffer.allocate(22).putShort((short) 0).putInt(2);
-        for (String topic : List.of("orders", "hidden")) {
-            subscription.putShort((short) 6).put(topic.getBytes(UTF_8));
-        }
-        ByteString whole = ByteString.copyFrom(subscription.flip());
-        Map.of("classic", whole, "malformed", whole.substring(0, 21))
-                .forEach((name, bytes) -> {
-                    Group.Builder classic = group(name);
-                    classic.getGenerationBuilder()
-                            .setProtocolType("consumer")
-                            .addMembersBuilder()
-                            .setSubscription(bytes);
-                    change(classic);
-                });
-        Roster.Builder named = roster("named", "ann");
-        named.getMembersBuilder(0).addTopics("orders");
-        change(named);
-        Roster.Builder pattern = roster("pattern", "ann");
-        pattern.getMembersBuilder(0).addMatched("orders");
-        change(pattern);
-
-        assertThat(describe("classic").getSubscribedList()).containsExactly("orders");
-        assertThat(lagging("orders:1", 9))
-                .containsExactly("classic -1 8", "named -1 8", "pattern -1 8");
-    }
-
     @Test
     void countsMemoryByCommitterAndFamilyUntilTheGroupsAreDeleted() {
         commit("job-1", 7, 1);
@@ -211,8 +139,10 @@ final class GroupStoreTest {
 
         assertThat(store.bytesOf(1)).isEqualTo(3 * one);
         assertThat(store.bytesOf(1, "job-3")).isEqualTo(2 * one);
-        assertThat(store.holdings().usage(12 * one, new Share(4), new Share(8))).isEqualTo(0.5);
-        assertThat(store.holdings().usage(9 * one, new Share(8), new Share(2))).isEqualTo(1.0);
+        assertThat(TestCatalogue.usage(store.holdings(), 12 * one, new Share(4), new Share(8)))
+                .isEqualTo(0.5);
+        assertThat(TestCatalogue.usage(store.holdings(), 9 * one, new Share(8), new Share(2)))
+                .isEqualTo(1.0);
 
         List.of("job-1", "job-2", "audit").forEach(name -> change(group(name).setIsDeleted(true)));
         assertThat(List.of(store.bytes(), store.bytesOf(1), store.bytesOf(1, "job-3")))

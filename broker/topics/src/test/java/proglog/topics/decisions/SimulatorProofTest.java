@@ -1,4 +1,4 @@
-package proglog.topics;
+package proglog.topics.decisions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,11 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import proglog.topics.decisions.PlantedFault;
-import proglog.topics.decisions.Scenario;
 import proglog.topics.decisions.Scenario.Trouble;
-import proglog.topics.decisions.Simulation;
-import proglog.topics.decisions.Timeline;
 
 /// The `Simulator` finds each [PlantedFault], and none in the core as it is, even under overload.
 @Tag("slow")

@@ -1,22 +1,17 @@
-package proglog.topics;
+package proglog.topics.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.consensus.ClusterNode;
+import proglog.topics.TestTopics;
 import proglog.topics.catalogue.Assignments;
-import proglog.topics.catalogue.TopicSettings;
-import proglog.topics.placement.DiskRoom;
-import proglog.topics.placement.Draft;
-import proglog.topics.placement.ExplicitAssignment;
-import proglog.topics.placement.Placement;
 import proglog.topics.v1.CatalogueState;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.ReplicaEntry;
@@ -26,7 +21,6 @@ import proglog.topics.v1.ReplicaEntry.Phase;
 final class ExplicitAssignmentTest {
 
     private static final PartitionEntry NEW = PartitionEntry.newBuilder().setName("t").build();
-    private static final TopicSettings DEFAULTS = new TopicSettings(NEW);
 
     private final Placement placement = placement(CatalogueState.getDefaultInstance());
     private final PartitionEntry original = on("cab").founded(NEW, placement);
@@ -139,8 +133,7 @@ final class ExplicitAssignmentTest {
                         .putLogs("t", original.toBuilder().setIsImplicit(true).build());
 
         List<PartitionEntry> after =
-                new TopicCreation("t", 0, 2, 7, Map.of(), false, List.of(on("dab"), on("fed")))
-                        .applyTo(placement(all.build()), DEFAULTS, true);
+                TestTopics.adopt(placement(all.build()), "t", on("dab"), on("fed"));
 
         assertThat(after).map(ExplicitAssignmentTest::nodes).containsExactly("dabC", "fed");
     }
@@ -152,9 +145,7 @@ final class ExplicitAssignmentTest {
                 CatalogueState.newBuilder()
                         .putLogs(name, original.toBuilder().setName(name).build());
 
-        List<PartitionEntry> after =
-                new TopicCreation(name, 1, 2, 7, Map.of(), false, List.of(on("fed")))
-                        .applyTo(placement(all.build()), DEFAULTS, false);
+        List<PartitionEntry> after = TestTopics.add(placement(all.build()), name, 1, 2, on("fed"));
 
         assertThat(after).map(ExplicitAssignmentTest::nodes).containsExactly("cab", "fed");
     }
