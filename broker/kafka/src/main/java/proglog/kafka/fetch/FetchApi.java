@@ -26,7 +26,6 @@ import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.kafka.network.Arrival;
 import proglog.kafka.network.Connection;
-import proglog.kafka.network.LeaderHints;
 import proglog.kafka.network.MemoryPool;
 import proglog.kafka.protocol.BlockPool;
 import proglog.kafka.protocol.KafkaErrors;

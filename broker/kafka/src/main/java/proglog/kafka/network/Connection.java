@@ -1,50 +1,45 @@
 package proglog.kafka.network;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.ApiError;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import proglog.Appender;
 import proglog.Deadline;
-import proglog.OffsetRange;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.Request;
+import proglog.kafka.protocol.RequestKind;
 import proglog.kafka.protocol.Wire;
 import proglog.limits.ConnectionSlots;
 import proglog.text.VisibleText;
-import proglog.topics.partition.KafkaBatch;
-import proglog.topics.partition.Partition;
 
 /// Handles the requests of one client in order, on its own virtual thread. Only that thread calls
 /// this class, except that the event loop delivers the requests.
 ///
-/// Produce requests are pipelined: one starts while earlier ones wait for their commit, and their
-/// remaining work is queued as steps. Any other request waits until that queue is empty. Steps hold
-/// memory, so every wait runs the steps that are due, and a step must not call the waiting methods
-/// of this class.
+/// An [overlapping][RequestKind#OVERLAPPING] request starts while earlier ones still wait, and
+/// their remaining work is queued as steps, which run in order. Any other request waits until that
+/// queue is empty. Work that must not wait for its turn is in the handler's [EarlySteps]. Steps
+/// hold memory, so every wait runs the steps that are due, and a step must not call the waiting
+/// methods of this class.
 public final class Connection implements FrameReader.Receiver {
 
     private static final Logger logger = LoggerFactory.getLogger(Connection.class);
@@ -60,17 +55,14 @@ public final class Connection implements FrameReader.Receiver {
                     .name("kafka-client")
                     .unstarted(() -> KafkaErrors.reportTo(this::report, this::run));
     private final Queue<Frame> frames = new ConcurrentLinkedQueue<>(); // the first is being handled
-    private final PipelineOrder order = new PipelineOrder();
     private final Deque<Step> steps = new ArrayDeque<>();
-    private final Map<Partition, Partition.Pipeline> appenders =
-            new HashMap<>(); // while there are steps
-    private final Map<Object, Deque<Step>> appends = new HashMap<>(); // likewise
-    private final Queue<Deque<Step>> committed = new ConcurrentLinkedQueue<>(); // with a result
+    private final Executor guard = this::guarded;
+    private EarlySteps early = EarlySteps.NONE;
     private volatile boolean hasEnded; // set once, by the event loop
     private final AtomicBoolean isWoken = new AtomicBoolean();
     private final Alarm alarm = new Alarm(this::wake);
     private boolean hasFailed;
-    private ApiKeys handled = ApiKeys.PRODUCE; // only Produce has steps that can fail
+    private String handled = "first"; // names the latest request in the server log
     private CompletableFuture<?> written =
             CompletableFuture.completedFuture(null); // the last response
 
@@ -155,24 +147,19 @@ public final class Connection implements FrameReader.Receiver {
     }
 
     private void handle(Request request) {
-        if (request.api() == ApiKeys.PRODUCE) {
-            apis.handle(request, this);
-            return;
-        }
-        awaitOrCutOff(steps::isEmpty, Deadline.never(), "for its earlier appends");
-        if (!hasFailed && channel.isActive()) {
-            handled = request.api();
-            try {
-                apis.handle(request, this);
-            } finally {
-                handled = ApiKeys.PRODUCE;
+        if (RequestKind.of(request.api().id) == RequestKind.EXCLUSIVE) {
+            awaitOrCutOff(steps::isEmpty, Deadline.never(), "for its earlier appends");
+            if (hasFailed || !channel.isActive()) {
+                return;
             }
         }
+        handled = request.api().name;
+        apis.handle(request, this);
     }
 
     private void report(ApiError error) {
         client.report(
-                "rejecting the %s request".formatted(handled.name),
+                "rejecting the %s request".formatted(handled),
                 "%s: %s".formatted(error.error(), error.messageWithFallback()));
     }
 
@@ -198,10 +185,6 @@ public final class Connection implements FrameReader.Receiver {
         return caller;
     }
 
-    public PipelineOrder order() {
-        return order;
-    }
-
     public Client client() {
         return client;
     }
@@ -222,64 +205,36 @@ public final class Connection implements FrameReader.Receiver {
         var _ = isDue.whenComplete((_, _) -> wake());
     }
 
-    /// Starts to append `batch` after this client's earlier batches. `finish` gets the offsets from
-    /// its argument, which throws if the append failed. `finish` runs before later steps but waits
-    /// for no other partition, so a partition without a majority holds only its own memory.
-    public void append(
-            Partition partition,
-            KafkaBatch batch,
-            Deadline deadline,
-            Consumer<Supplier<OffsetRange>> finish) {
-        Partition.Pipeline pipeline = appenders.computeIfAbsent(partition, Partition::appender);
-        Appender.Begun begun = pipeline.begin(batch, deadline);
-        Supplier<OffsetRange> result =
-                () -> {
-                    try {
-                        return begun.await();
-                    } catch (RuntimeException failure) {
-                        appenders.remove(partition, pipeline); // it would fail all later batches
-                        throw failure;
-                    }
-                };
-        afterCommit(partition, begun, () -> finish.accept(result));
-    }
-
-    /// Runs `finish` when `begun` has ended, after this client's earlier appends to `partition`.
-    void afterCommit(Object partition, Appender.Begun begun, Runnable finish) {
-        CompletableFuture<@Nullable Void> isDue = new CompletableFuture<>();
-        Deque<Step> ofPartition = appends.computeIfAbsent(partition, _ -> new ArrayDeque<>());
-        begun.whenDone(() -> {
-            isDue.complete(null);
-            committed.add(ofPartition);
-            wake();
-        });
-        CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
+    /// Holds back all later steps until one of the [EarlySteps] completes `finished`. That happens
+    /// on the connection's thread, which therefore needs no wake-up.
+    public void holdUntil(CompletableFuture<?> finished) {
         steps.add(new Step(finished, () -> {}));
-        ofPartition.add(
-                new Step(
-                        isDue,
-                        () -> {
-                            finished.complete(null);
-                            finish.run();
-                        }));
     }
 
-    private static boolean isFirstDue(Deque<Step> queue) {
-        return !queue.isEmpty() && queue.element().isDue().isDone();
+    /// From now on, also runs `work` whenever it is due. A connection takes only one.
+    public void attach(EarlySteps work) {
+        checkState(early.equals(EarlySteps.NONE), "the connection already has early steps");
+        early = work;
+    }
+
+    private boolean isFirstDue() {
+        return !steps.isEmpty() && steps.element().isDue().isDone();
     }
 
     private boolean isStepDue() {
-        return !committed.isEmpty() || isFirstDue(steps);
+        return early.isDue() || isFirstDue();
     }
 
     private void finishStep() {
-        Deque<Step> queue = committed.isEmpty() ? steps : committed.remove();
-        while (isFirstDue(queue)) {
-            guarded(queue.remove().finish());
+        if (early.isDue()) {
+            early.finishDue(guard);
+        } else {
+            while (isFirstDue()) {
+                guarded(steps.remove().finish());
+            }
         }
         if (steps.isEmpty()) {
-            appenders.clear();
-            appends.clear();
+            early.idle();
         }
     }
 
@@ -304,7 +259,7 @@ public final class Connection implements FrameReader.Receiver {
                 !waitFor(isTaken, patience.atMost(wait));
                 wait = POLL_PERIOD) {
             check.run();
-            if (!channel.isActive()) { // a producer with acks=0 may leave before its last append
+            if (!channel.isActive()) { // a client that wants no response may leave early
                 patience = patience.atMost(Limits.PATIENCE);
             }
             if (patience.hasPassed()) {

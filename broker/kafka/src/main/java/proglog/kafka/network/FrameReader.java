@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
+import proglog.kafka.protocol.RequestKind;
 
 /// Cuts the bytes of a connection into requests, each a length and so many bytes. It stops reading
 /// while a request has no memory, or too many are in flight. For the connection's event loop.
@@ -30,7 +30,6 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     private static final int START_BYTES = Integer.BYTES + Short.BYTES; // the length and the API
     private static final int MIN_BYTES = 10; // a header
     private static final int USUAL_BYTES = 2 << 20;
-    private static final int PARSED_FACTOR = 16;
     private static final int MAX_IN_FLIGHT = 8;
 
     private final MemoryPool budget;
@@ -41,7 +40,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     private @Nullable Receiver receiver; // from the first request on
     private @Nullable Arriving arriving;
     private int inFlight;
-    private int othersInFlight; // than Produce
+    private int exclusiveInFlight;
     private boolean hasEnded;
 
     /// Takes the requests of one connection. No method blocks.
@@ -59,7 +58,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     private final class Arriving {
 
         private final int length = start.getInt(0);
-        private final boolean isProduce = start.getShort(Integer.BYTES) == ApiKeys.PRODUCE.id;
+        private final RequestKind kind = RequestKind.of(start.getShort(Integer.BYTES));
         private final MemoryPool.Share share = client.share(budget);
         private final RequestFrame body = new RequestFrame();
         private int room = Math.min(length, Limits.FREE_BYTES); // what the body may have by now
@@ -67,7 +66,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
         private @Nullable CompletableFuture<?> granted; // once it has asked
 
         Arriving() {
-            int limit = isProduce ? Limits.PRODUCE_BYTES : Limits.OTHER_REQUEST_BYTES;
+            int limit = kind.maxBytes();
             if (length < MIN_BYTES || length > limit) {
                 throw new IllegalArgumentException(
                         ("a request of %s bytes is outside the range %s to %s; lower"
@@ -94,7 +93,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
                 } else if (room == length && (granted != null || length <= Limits.FREE_BYTES)) {
                     deliver(context, this);
                     return true;
-                } else if (othersInFlight > 0) { // which may wait as long as the client likes
+                } else if (exclusiveInFlight > 0) { // which may wait as long as the client likes
                     pause();
                     return false;
                 } else if (granted != null) {
@@ -117,7 +116,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
 
         private void ask(ChannelHandlerContext context) {
             pause();
-            granted = share.ask((long) length * (isProduce ? 1 : PARSED_FACTOR));
+            granted = share.ask(kind.memory(length));
             if (!granted.isDone()) {
                 var _ = granted.thenRunAsync(() -> advance(context), context.executor());
             }
@@ -141,7 +140,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
         advance(context);
     }
 
-    // A producer that wants no responses may close its connection right after its last request.
+    // A client that wants no responses may close its connection right after its last request.
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         hasEnded = true;
@@ -211,26 +210,26 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
         request.transfer.end();
         arriving = null;
         start.clear();
-        int others = request.isProduce ? 0 : 1;
+        int exclusive = request.kind == RequestKind.EXCLUSIVE ? 1 : 0;
         inFlight++;
-        othersInFlight += others;
+        exclusiveInFlight += exclusive;
         receiver()
                 .receive(
                         request.body.take(),
                         request.share,
                         () -> {
                             try {
-                                context.executor().execute(() -> responded(context, others));
+                                context.executor().execute(() -> responded(context, exclusive));
                             } catch (RejectedExecutionException _) {
                                 // the port is closed
                             }
                         });
     }
 
-    private void responded(ChannelHandlerContext context, int others) {
+    private void responded(ChannelHandlerContext context, int exclusive) {
         client.responded();
         inFlight--;
-        othersInFlight -= others;
+        exclusiveInFlight -= exclusive;
         advance(context);
     }
 

@@ -6,15 +6,15 @@
 ///             └─────── event loop ───────┘   └─── a virtual thread ─────┘
 /// ```
 ///
-/// **Connections.** [FrameReader] cuts the bytes into requests. A connection handles them in order,
-/// and pipelines appends. [MemoryPool] has the rules for memory. Under load the node applies
-/// backpressure instead of rejecting requests, because a retry could reorder a producer's batches.
-/// A stalled client that holds memory for which other clients wait is disconnected ([Transfer]).
+/// **Connections.** [FrameReader] cuts the bytes into requests. A connection handles them in order.
+/// A handler may leave steps for later, and [EarlySteps] for work that must not wait for its turn.
+/// [MemoryPool] has the rules for memory. Under load the node applies backpressure instead of
+/// rejecting requests, because a retry could reorder a client's requests. A stalled client that
+/// holds memory for which other clients wait is disconnected ([Transfer]).
 ///
 /// **Listeners.** A node has one or more [KafkaListener]s, which share threads, memory and
 /// handlers. [Handshakes] applies their settings for TLS. [Arrival] finds the address of each
-/// broker for the listener by which a client came, and [LeaderHints] tells a client that has come
-/// to the wrong node where the leader is.
+/// broker for the listener by which a client came.
 ///
 /// **Log-in.** On a listener with passwords, a [Login] precedes the [FrameReader] until the
 /// client's principal is known. [SaslExchange] checks the password against the stored users and the

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
 import proglog.OffsetRange;
+import proglog.kafka.fetch.LeaderHints;
 import proglog.kafka.network.Arrival;
 import proglog.kafka.network.Connection;
-import proglog.kafka.network.LeaderHints;
 import proglog.kafka.network.MemoryPool;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
@@ -112,6 +112,7 @@ public final class ProduceApi {
         ProduceResponseData response = new ProduceResponseData();
         LeaderHints hints = new LeaderHints(metadata, arrival, request.version());
         var found = new IdentityHashMap<PartitionProduceResponse, PartitionEntry>(2);
+        Appends appends = Appends.on(connection);
         FaultyRecords faulty = new FaultyRecords();
         Enlistment enlistment =
                 new Enlistment(transactions, ids, data, request.version(), connection);
@@ -126,7 +127,7 @@ public final class ProduceApi {
                                 new PartitionProduceResponse()
                                         .setIndex(sent.index())
                                         .setBaseOffset(-1),
-                                connection.order().of(requested, sent.index(), sent.records()));
+                                appends.order().of(requested, sent.index(), sent.records()));
                 ofTopic.partitionResponses().add(result.response());
                 var _ =
                         result.attempt(() -> {
@@ -136,7 +137,8 @@ public final class ProduceApi {
                             PartitionEntry partition = ids.partition(named, sent.index());
                             found.put(result.response(), partition);
                             Partition led = led(partition);
-                            Append append = new Append(partition, led, data, connection, result);
+                            Append append =
+                                    new Append(partition, led, data, connection, appends, result);
                             var _ =
                                     result.attempt(
                                             led,
@@ -188,6 +190,7 @@ public final class ProduceApi {
         private final Duration timeout;
         private final Duration stuck;
         private final Connection connection;
+        private final Appends appends;
         private final ProduceResult result;
         private final Optional<MinInSync> strict;
         private final CompletableFuture<Long> stored = new CompletableFuture<>(); // if it is strict
@@ -197,6 +200,7 @@ public final class ProduceApi {
                 Partition partition,
                 ProduceRequestData request,
                 Connection connection,
+                Appends appends,
                 ProduceResult result) {
             this.strict =
                     Optional.of(new MinInSync(metadata, state, partition))
@@ -208,6 +212,7 @@ public final class ProduceApi {
             this.timeout = Duration.ofMillis(Math.max(request.timeoutMs(), MIN_TIMEOUT.toMillis()));
             this.stuck = request.acks() == 0 ? STUCK_WITHOUT_ACKS : STUCK;
             this.connection = connection;
+            this.appends = appends;
             this.result = result;
         }
 
@@ -237,7 +242,7 @@ public final class ProduceApi {
                 if (isTransactional) {
                     enlistment.requireTimely(state, sent); // likewise
                 }
-                connection.append(
+                appends.begin(
                         partition,
                         valid,
                         deadline,

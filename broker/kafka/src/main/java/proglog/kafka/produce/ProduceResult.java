@@ -6,7 +6,6 @@ import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import proglog.LogUnavailableException;
-import proglog.kafka.network.PipelineOrder;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.TopicIds;
 import proglog.topics.partition.Partition;

@@ -39,10 +39,10 @@ public final class Limits {
 
     /// Kafka's `socket.request.max.bytes` if the heap allows it, and always room for the largest
     /// batch.
-    public static final int PRODUCE_BYTES =
+    static final int PRODUCE_BYTES =
             Math.clamp(Runtime.getRuntime().maxMemory() / 8, 17 << 20, 100 << 20);
 
-    public static final int OTHER_REQUEST_BYTES = 1 << 20;
+    static final int OTHER_REQUEST_BYTES = 1 << 20;
     static final int FIELDS_OF_A_REQUEST = 100_000;
 
     /// The limit of a batch on the wire.

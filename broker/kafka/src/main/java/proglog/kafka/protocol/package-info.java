@@ -1,6 +1,6 @@
 /// What all handlers share: the encoding of messages, the versions, the errors, the limits and the
 /// caller's permissions. Start with [Wire], which decodes a [Request] and encodes its response on
-/// its caller's thread.
+/// its caller's thread. [RequestKind] tells the network how to treat a request.
 ///
 /// **Versions and errors.** [ServedVersions] lists the requests. [KafkaErrors] turns our failures
 /// into Kafka's error codes, and [ErrorCodes] holds each response to the codes that Kafka returns

@@ -28,8 +28,8 @@ import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import proglog.Appender;
 import proglog.OffsetRange;
+import proglog.kafka.produce.PendingAppend;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.Limits;
 import proglog.limits.ConnectionSlots;
@@ -47,19 +47,6 @@ final class ConnectionTest {
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final Queue<Runnable> handlers = new ConcurrentLinkedQueue<>();
     private final Connection connection;
-
-    /// An append that ends when the test completes `result`.
-    private record Pending(CompletableFuture<OffsetRange> result) implements Appender.Begun {
-        @Override
-        public OffsetRange await() {
-            return result.join();
-        }
-
-        @Override
-        public void whenDone(Runnable action) {
-            var _ = result.whenComplete((_, _) -> action.run());
-        }
-    }
 
     ConnectionTest() {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
@@ -95,14 +82,18 @@ final class ConnectionTest {
     }
 
     private CompletableFuture<OffsetRange> produce(String name) {
-        Pending append = new Pending(new CompletableFuture<>());
+        return produce(name, "partition of " + name);
+    }
+
+    private CompletableFuture<OffsetRange> produce(String name, String partition) {
+        PendingAppend append = new PendingAppend(new CompletableFuture<>());
         send(
                 name,
                 new ProduceRequestData(),
                 () ->
-                        connection.afterCommit(
-                                append,
-                                append,
+                        append.begin(
+                                connection,
+                                partition,
                                 () -> events.add(name + " at " + append.await().first())));
         return append.result();
     }
@@ -124,6 +115,32 @@ final class ConnectionTest {
         expect("b at 7");
         slow.complete(new OffsetRange(3, 4));
         expect("a at 3", "done a", "done b", "handled c", "done c");
+    }
+
+    @Test
+    void finishesTheAppendsToOnePartitionInTheirOrder() throws InterruptedException {
+        var first = produce("a", "orders");
+        var second = produce("b", "orders");
+        var other = produce("c", "payments");
+        expect("handled a", "handled b", "handled c");
+
+        second.complete(new OffsetRange(1, 2));
+        other.complete(new OffsetRange(7, 8));
+        expect("c at 7");
+        first.complete(new OffsetRange(0, 1));
+        expect("a at 0", "b at 1", "done a", "done b", "done c");
+    }
+
+    @Test
+    void anAppendThatFailsToFinishClosesTheConnectionAfterTheOthers() throws InterruptedException {
+        var broken = produce("a", "orders");
+        var next = produce("b", "orders");
+        expect("handled a", "handled b");
+
+        broken.completeExceptionally(new IllegalStateException("broken"));
+        expect("logged", "done a");
+        next.complete(new OffsetRange(0, 1));
+        expect("b at 0", "done b", "closed");
     }
 
     @Test

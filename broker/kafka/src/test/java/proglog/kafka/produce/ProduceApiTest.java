@@ -38,7 +38,6 @@ import proglog.kafka.fetch.Fetched;
 import proglog.kafka.network.Connection;
 import proglog.kafka.network.EmbeddedClient;
 import proglog.kafka.network.MemoryPool;
-import proglog.kafka.network.PipelineOrder;
 import proglog.kafka.network.RequestHandler;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.LoneBroker;
@@ -361,7 +360,7 @@ final class ProduceApiTest {
         RequestHandler afterAnElection =
                 (request, connection) -> {
                     if (sent++ == 0) {
-                        connection
+                        Appends.on(connection)
                                 .order()
                                 .of(
                                         new RequestedTopic("orders", Optional.empty()),

@@ -6,7 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import proglog.kafka.protocol.Limits;
+import proglog.kafka.protocol.RequestKind;
 import proglog.kafka.protocol.Wire;
 import proglog.limits.LogThrottle;
 
@@ -15,7 +15,7 @@ final class KafkaRequestFuzzTest {
 
     @FuzzTest(maxDuration = "2m")
     void readsRequestsOrRefusesThem(byte[] bytes) {
-        MemoryPool budget = new MemoryPool(Limits.PRODUCE_BYTES);
+        MemoryPool budget = new MemoryPool(RequestKind.OVERLAPPING.maxBytes());
         FrameReader.Receiver parser =
                 new FrameReader.Receiver() {
                     @Override
@@ -38,6 +38,6 @@ final class KafkaRequestFuzzTest {
         channel.writeInbound(Unpooled.wrappedBuffer(bytes));
         channel.finishAndReleaseAll();
 
-        assertEquals(Limits.PRODUCE_BYTES, budget.free());
+        assertEquals(RequestKind.OVERLAPPING.maxBytes(), budget.free());
     }
 }

@@ -1,4 +1,4 @@
-package proglog.kafka.network;
+package proglog.kafka.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import proglog.kafka.network.ArrivalTest;
+import proglog.kafka.network.Brokers;
 import proglog.kafka.protocol.LoneBroker;
 import proglog.topics.v1.PartitionEntry;
 

@@ -1,4 +1,4 @@
-package proglog.kafka.network;
+package proglog.kafka.fetch;
 
 import com.google.common.base.Suppliers;
 import java.util.Optional;
@@ -9,6 +9,8 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
+import proglog.kafka.network.Arrival;
+import proglog.kafka.network.Brokers;
 import proglog.topics.MetadataCache;
 import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.v1.PartitionEntry;
@@ -67,7 +69,7 @@ public final class LeaderHints {
     }
 
     /// The same for a fetch.
-    public void add(PartitionEntry partition, PartitionData result, FetchResponseData response) {
+    void add(PartitionEntry partition, PartitionData result, FetchResponseData response) {
         if (version < IN_FETCH_FROM
                 || (result.errorCode() != Errors.NOT_LEADER_OR_FOLLOWER.code()
                         && result.errorCode() != Errors.FENCED_LEADER_EPOCH.code())) {

@@ -1,4 +1,4 @@
-package proglog.kafka.network;
+package proglog.kafka.produce;
 
 import java.util.EnumSet;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import proglog.topics.partition.Stamp;
 
 /// Applies [FirstBatches] to the batches on one connection, which can fail before they reach their
 /// partition: when this node does not lead yet, for example. Not thread-safe.
-public final class PipelineOrder {
+final class PipelineOrder {
 
     // The retriable errors for which the node is to blame.
     private static final Set<Errors> OURS =
@@ -32,7 +32,7 @@ public final class PipelineOrder {
     private record Key(RequestedTopic topic, int partition, long producer) {}
 
     /// The place of one batch in the order.
-    public final class Place {
+    final class Place {
 
         private final Optional<Stamp> stamp;
         private final int records;
@@ -45,7 +45,7 @@ public final class PipelineOrder {
         }
 
         /// Rejects the batch if it could be stored before an earlier batch that will be retried.
-        public void requireTurn(Partition partition) {
+        void requireTurn(Partition partition) {
             if (stamp.isPresent()
                     && first.mayOvertake(key, stamp.get(), false)
                     && !partition.remembers(key.producer())) {
@@ -55,13 +55,13 @@ public final class PipelineOrder {
         }
 
         /// Notes that the partition has the batch, and keeps later ones behind it.
-        public void began() {
+        void began() {
             first.remove(key);
         }
 
         /// Notes `error`. Kafka's Java client splits a batch of several records that is too large,
         /// and sends the parts again.
-        public void failed(Errors error) {
+        void failed(Errors error) {
             boolean isSplit = error == Errors.MESSAGE_TOO_LARGE && records > 1;
             if (OURS.contains(error) || isSplit) {
                 stamp.ifPresent(batch -> first.failed(key, batch));
@@ -70,7 +70,7 @@ public final class PipelineOrder {
     }
 
     /// The place of what a producer has `sent`, which may be invalid.
-    public Place of(RequestedTopic topic, int partition, @Nullable BaseRecords sent) {
+    Place of(RequestedTopic topic, int partition, @Nullable BaseRecords sent) {
         try {
             if (sent instanceof MemoryRecords records
                     && records.firstBatch() instanceof DefaultRecordBatch batch
