@@ -45,7 +45,7 @@ public final class Frame {
 
     static final int HEADER_BYTES = 8;
     public static final int OVERHEAD_BYTES = 56;
-    public static final int RECORD_OVERHEAD_BYTES = 4;
+    static final int RECORD_OVERHEAD_BYTES = 4;
 
     /// Records are added to a frame until it reaches this size. A read loads the whole frame.
     static final int TARGET_BYTES = 4096;

@@ -34,7 +34,7 @@ public record SegmentFiles(Path directory, long base) {
     }
 
     /// The name of a new store until it is complete.
-    public Path temporary() {
+    Path temporary() {
         return file(STORE + TEMPORARY);
     }
 

@@ -102,7 +102,7 @@ public final class SegmentedLog implements CommitLog {
         return open(new LocalDisk(), directory, config, clock, new FailSafeListener(listener));
     }
 
-    public static SegmentedLog open(
+    static SegmentedLog open(
             Disk disk,
             Path directory,
             SegmentedLogConfig config,

@@ -9,10 +9,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import proglog.storage.cli.ShrinkingFiles;
 
 final class DataFileTest {
 
@@ -48,18 +46,5 @@ final class DataFileTest {
 
         file.close();
         assertThatThrownBy(() -> read(file, 1, 0)).isInstanceOf(ClosedChannelException.class);
-    }
-
-    @Test
-    void aFileThatHasShrunkIsReadAsIfItStillHadItsZeros() throws IOException {
-        try (DataFile file =
-                new ShrinkingFiles(disk)
-                        .open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            assertChanges(file);
-
-            assertThat(read(file, 3, 1)).isEqualTo("-xc\0-");
-            assertThat(read(file, 3, 9)).isEqualTo("-\0\0\0-");
-        }
-        assertThat(disk.openFiles()).isZero();
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,6 +20,12 @@ import proglog.OffsetRange;
 public final class LogFixture {
 
     private LogFixture() {}
+
+    /// Opens or creates a log on a disk of the test's choice.
+    public static SegmentedLog open(Disk disk, Path directory, SegmentedLogConfig config) {
+        return SegmentedLog.open(
+                disk, directory, config, InstantSource.system(), StorageListener.NONE);
+    }
 
     static Batch batch(String... values) {
         return Batch.of(values(List.of(values)));

@@ -13,7 +13,7 @@ import proglog.storage.Disk;
 ///
 /// The writer cuts the zeros off a store and its index when the segment is full or the log is
 /// closed. A reader that took the file's size before still gets the zeros.
-public record ShrinkingFiles(Disk disk) implements Disk {
+record ShrinkingFiles(Disk disk) implements Disk {
 
     @Override
     public DataFile open(Path path, OpenOption... options) throws IOException {

@@ -13,6 +13,7 @@ import picocli.CommandLine;
 import proglog.Bytes;
 import proglog.storage.SegmentedLog;
 import proglog.storage.SegmentedLogConfig;
+import proglog.storage.ThreeSegments;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -30,6 +30,7 @@ import proglog.http.Response;
 import proglog.storage.LocalDisk;
 import proglog.storage.SegmentedLog;
 import proglog.storage.SegmentedLogConfig;
+import proglog.storage.ThreeSegments;
 
 /// The server in a separate JVM, as users start it.
 final class MainTest {

@@ -24,6 +24,7 @@ import proglog.storage.LocalDisk;
 import proglog.storage.LogFixture;
 import proglog.storage.SealedStore;
 import proglog.storage.SegmentedLog;
+import proglog.storage.ThreeSegments;
 
 /// What `dump` and `verify` show of the parts that later chapters add to a log, and of a log in
 /// use.

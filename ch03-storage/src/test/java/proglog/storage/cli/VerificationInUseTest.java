@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -15,9 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import proglog.Bytes;
 import proglog.storage.FaultyDisk;
+import proglog.storage.LogFixture;
 import proglog.storage.SegmentedLog;
 import proglog.storage.SegmentedLogConfig;
-import proglog.storage.StorageListener;
+import proglog.storage.ThreeSegments;
 
 /// Whatever the process with the open log does during a verification, a sound log is whole.
 final class VerificationInUseTest {
@@ -106,13 +106,7 @@ final class VerificationInUseTest {
 
     /// Three segments; the last one ends with zeros.
     private static SegmentedLog write(Path directory) {
-        SegmentedLog log =
-                SegmentedLog.open(
-                        FaultyDisk.volatileDisk(),
-                        directory,
-                        CONFIG,
-                        InstantSource.system(),
-                        StorageListener.NONE);
+        SegmentedLog log = LogFixture.open(FaultyDisk.volatileDisk(), directory, CONFIG);
         for (int i = 0; i < 2; i++) {
             append(log, 2);
             log.roll();

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,9 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.Batch;
 import proglog.Bytes;
 import proglog.OffsetRange;
+import proglog.storage.FaultyDisk;
+import proglog.storage.Frame;
 import proglog.storage.LocalDisk;
+import proglog.storage.LogFixture;
 import proglog.storage.SegmentedLog;
 import proglog.storage.SegmentedLogConfig;
+import proglog.storage.StoreHeader;
+import proglog.storage.ThreeSegments;
 
 final class VerificationTest {
 
@@ -162,6 +168,70 @@ final class VerificationTest {
 
     private Verification verify() throws IOException {
         return verify(folder);
+    }
+
+    @Test
+    void closesItsFilesAndNamesThoseItCannotRead(@TempDir Path directory) throws IOException {
+        FaultyDisk disk = FaultyDisk.volatileDisk();
+        ThreeSegments.write(directory);
+        assertThat(Verification.of(disk, directory, Verification.ALL, IGNORING).verdict())
+                .isEqualTo(Verification.Verdict.WHOLE);
+        assertThat(disk.openFiles()).isZero();
+
+        disk.fail(FaultyDisk.Operation.OPEN, "Input/output error");
+
+        assertThat(Verification.of(disk, directory, Verification.ALL, IGNORING).findings())
+                .extracting(Finding::kind)
+                .hasSize(3)
+                .containsOnly(Finding.Kind.UNREADABLE);
+    }
+
+    @Test
+    void theZerosAtTheEndOfAKilledLogAreNoFinding(@TempDir Path directory, @TempDir Path killed)
+            throws IOException {
+        String value = "x".repeat(1000);
+        try (SegmentedLog log =
+                LogFixture.open(
+                        FaultyDisk.volatileDisk(), directory, SegmentedLogConfig.defaults())) {
+            for (int i = 0; i < 50; i++) {
+                LogFixture.append(log, value);
+            }
+            LogFixture.copy(directory, killed);
+        }
+
+        Verification verification = verify(killed);
+
+        assertThat(verification.findings()).isEmpty();
+        assertThat(verification.records()).isEqualTo(50);
+        assertThat(verification.segments().getFirst().bytes())
+                .isEqualTo(StoreHeader.BYTES + 50L * (Frame.OVERHEAD_BYTES + 4 + value.length()))
+                .isLessThan(Files.size(LogFixture.store(killed, 0)));
+    }
+
+    @Test
+    void theFramesOfACutSegmentNameTheirNewSyncedPositions(@TempDir Path directory)
+            throws IOException {
+        ThreeSegments.write(directory);
+        try (SegmentedLog log = SegmentedLog.open(directory, ThreeSegments.CONFIG)) {
+            log.cutFirstSegment(1);
+        }
+        List<Long> synced = new ArrayList<>();
+
+        Verification verification =
+                Verification.of(
+                        new LocalDisk(),
+                        directory,
+                        Verification.ALL,
+                        new LogVisitor() {
+                            @Override
+                            public void frame(Frame frame) {
+                                synced.add(frame.synced());
+                            }
+                        });
+
+        assertThat(verification.findings()).isEmpty();
+        assertThat(verification.offsets().first()).isEqualTo(1);
+        assertThat(synced).startsWith(32L, 99L);
     }
 
     static Verification verify(Path directory) throws IOException {

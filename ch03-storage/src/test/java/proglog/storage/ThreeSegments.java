@@ -1,4 +1,4 @@
-package proglog.storage.cli;
+package proglog.storage;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,19 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Map;
 import java.util.TreeMap;
 import proglog.Bytes;
-import proglog.storage.SegmentFiles;
-import proglog.storage.SegmentedLog;
-import proglog.storage.SegmentedLogConfig;
 
 /// A closed log with seven records in three segments: [0, 3), [3, 6) and [6, 7). Each record has a
 /// frame of 67 bytes, from position 32 on. The last segment ends with a sync marker of 56 bytes.
-record ThreeSegments(Path directory) {
+public record ThreeSegments(Path directory) {
 
-    static final SegmentedLogConfig CONFIG = SegmentedLogConfig.defaults().withSegments(200, 1200);
+    public static final SegmentedLogConfig CONFIG =
+            SegmentedLogConfig.defaults().withSegments(200, 1200);
 
-    static ThreeSegments write(Path directory) {
+    public static ThreeSegments write(Path directory) {
         try (SegmentedLog log = SegmentedLog.open(directory, CONFIG, () -> Instant.EPOCH)) {
             for (int i = 0; i < 7; i++) {
                 log.append(Bytes.utf8("value " + i));
@@ -30,25 +29,25 @@ record ThreeSegments(Path directory) {
     }
 
     /// The same log, but not closed: there is no sync marker.
-    static ThreeSegments writeAndKill(Path directory) {
+    public static ThreeSegments writeAndKill(Path directory) {
         ThreeSegments log = write(directory);
         log.cut(log.store(6), 56);
         return log;
     }
 
-    Path store(long base) {
+    public Path store(long base) {
         return new SegmentFiles(directory, base).store();
     }
 
-    Path index(long base) {
+    public Path index(long base) {
         return new SegmentFiles(directory, base).index();
     }
 
-    void flip(Path file, long position) {
+    public void flip(Path file, long position) {
         edit(file, bytes -> bytes[(int) position] ^= 0x10);
     }
 
-    void cut(Path file, int bytes) {
+    public void cut(Path file, int bytes) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(channel.size() - bytes);
         } catch (IOException e) {
@@ -56,7 +55,7 @@ record ThreeSegments(Path directory) {
         }
     }
 
-    void swap(Path one, Path other) {
+    public void swap(Path one, Path other) {
         try {
             byte[] bytes = Files.readAllBytes(one);
             Files.copy(other, one, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
@@ -66,7 +65,7 @@ record ThreeSegments(Path directory) {
         }
     }
 
-    void delete(Path file) {
+    public void delete(Path file) {
         try {
             Files.delete(file);
         } catch (IOException e) {
@@ -74,7 +73,7 @@ record ThreeSegments(Path directory) {
         }
     }
 
-    void create(String name) {
+    public void create(String name) {
         try {
             Files.createFile(directory.resolve(name));
         } catch (IOException e) {
@@ -97,7 +96,7 @@ record ThreeSegments(Path directory) {
     }
 
     /// The names, contents and modification times of all files.
-    TreeMap<String, String> state() throws IOException {
+    public Map<String, String> state() throws IOException {
         TreeMap<String, String> state = new TreeMap<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {

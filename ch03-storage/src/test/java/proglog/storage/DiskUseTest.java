@@ -1,4 +1,4 @@
-package proglog.storage.cli;
+package proglog.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -17,16 +16,7 @@ import proglog.Bytes;
 import proglog.CorruptLogException;
 import proglog.LogCursor;
 import proglog.LogUnavailableException;
-import proglog.storage.DirectoryLock;
-import proglog.storage.FaultyDisk;
 import proglog.storage.FaultyDisk.Operation;
-import proglog.storage.Frame;
-import proglog.storage.LogFixture;
-import proglog.storage.SegmentFiles;
-import proglog.storage.SegmentedLog;
-import proglog.storage.SegmentedLogConfig;
-import proglog.storage.StorageListener;
-import proglog.storage.SyncPolicy;
 
 /// What a log reads, syncs and keeps open, which its records do not show.
 final class DiskUseTest {
@@ -45,8 +35,7 @@ final class DiskUseTest {
                                 operation,
                                 path.getFileName().toString().replaceFirst("^0{19}", ""),
                                 bytes)));
-        return SegmentedLog.open(
-                disk, directory, config, InstantSource.system(), StorageListener.NONE);
+        return LogFixture.open(disk, directory, config);
     }
 
     private List<Call> all(Operation operation) {
@@ -202,24 +191,6 @@ final class DiskUseTest {
 
             assertThat(disk.openFiles()).isEqualTo(before);
         }
-    }
-
-    @Test
-    void aVerificationClosesItsFilesAndNamesThoseItCannotRead() throws IOException {
-        ThreeSegments.write(directory);
-        assertThat(verify().verdict()).isEqualTo(Verification.Verdict.WHOLE);
-        assertThat(disk.openFiles()).isZero();
-
-        disk.fail(Operation.OPEN, "Input/output error");
-
-        assertThat(verify().findings())
-                .extracting(Finding::kind)
-                .hasSize(3)
-                .containsOnly(Finding.Kind.UNREADABLE);
-    }
-
-    private Verification verify() throws IOException {
-        return Verification.of(disk, directory, Verification.ALL, new LogVisitor() {});
     }
 
     @Test

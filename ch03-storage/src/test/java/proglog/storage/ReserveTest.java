@@ -1,4 +1,4 @@
-package proglog.storage.cli;
+package proglog.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,20 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.CorruptLogException;
 import proglog.OffsetRange;
-import proglog.storage.FaultyDisk;
-import proglog.storage.Frame;
-import proglog.storage.LogFixture;
-import proglog.storage.SegmentInfo;
-import proglog.storage.SegmentedLog;
-import proglog.storage.SegmentedLogConfig;
-import proglog.storage.StorageListener;
-import proglog.storage.StoreHeader;
 
 /// The file of the active segment ends with zeros, which later appends replace.
 final class ReserveTest {
@@ -66,12 +57,6 @@ final class ReserveTest {
     @Test
     void aKilledLogIsWhole(@TempDir Path other) throws IOException {
         Path killed = killedAfter(50, other);
-
-        Verification verification = VerificationTest.verify(killed);
-        assertThat(verification.findings()).isEmpty();
-        assertThat(verification.records()).isEqualTo(50);
-        assertThat(verification.segments().getFirst().bytes())
-                .isEqualTo(StoreHeader.BYTES + 50L * FRAME_BYTES);
 
         try (SegmentedLog log = SegmentedLog.open(killed, SegmentedLogConfig.defaults())) {
             append(log, 1);
@@ -146,7 +131,6 @@ final class ReserveTest {
     }
 
     private SegmentedLog open(SegmentedLogConfig config) {
-        return SegmentedLog.open(
-                disk, directory, config, InstantSource.system(), StorageListener.NONE);
+        return LogFixture.open(disk, directory, config);
     }
 }

@@ -1,4 +1,4 @@
-package proglog.storage.cli;
+package proglog.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,16 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.LogUnavailableException;
-import proglog.storage.Frame;
-import proglog.storage.LocalDisk;
-import proglog.storage.LogFixture;
-import proglog.storage.SegmentedLog;
 
 /// What the replicated logs of later chapters ask of the segments.
 final class SegmentChangesTest {
@@ -51,30 +46,6 @@ final class SegmentChangesTest {
             assertThat(log.writtenBy(2)).isEqualTo(Instant.ofEpochMilli(1000));
             assertThat(log.writtenBy(3)).isEqualTo(Instant.ofEpochMilli(2000));
         }
-    }
-
-    @Test
-    void theFramesOfACutSegmentNameTheirNewSyncedPositions() throws IOException {
-        try (SegmentedLog log = threeSegments()) {
-            log.cutFirstSegment(1);
-        }
-        List<Long> synced = new ArrayList<>();
-
-        Verification verification =
-                Verification.of(
-                        new LocalDisk(),
-                        directory,
-                        Verification.ALL,
-                        new LogVisitor() {
-                            @Override
-                            public void frame(Frame frame) {
-                                synced.add(frame.synced());
-                            }
-                        });
-
-        assertThat(verification.findings()).isEmpty();
-        assertThat(verification.offsets().first()).isEqualTo(1);
-        assertThat(synced).startsWith(32L, 99L);
     }
 
     @Test
