@@ -79,12 +79,12 @@ public final class CasbinAuthorizer implements Authorizer, AutoCloseable {
     }
 
     /// Whether the rules in effect match the files; false after an invalid change.
-    public boolean isNewest() {
+    boolean isNewest() {
         return rules.isNewest();
     }
 
     /// Checks the files for changes now.
-    public void reload() {
+    void reload() {
         rules.check();
     }
 

@@ -19,7 +19,7 @@ import proglog.text.VisibleText;
 ///
 /// The same failure of the same address, say of a load balancer that probes the port, is logged
 /// once an hour with the number of repetitions. Thread-safe.
-public final class HandshakeFailures {
+final class HandshakeFailures {
 
     private static final Logger logger = LoggerFactory.getLogger(HandshakeFailures.class);
 

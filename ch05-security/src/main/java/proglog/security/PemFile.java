@@ -40,7 +40,7 @@ public record PemFile(Path path, String text) {
     }
 
     /// The first private key in the file: PKCS#8, or an older format of OpenSSL.
-    public PrivateKey privateKey() throws IOException {
+    PrivateKey privateKey() throws IOException {
         Optional<PemPart> key = PemPart.in(text).filter(PemPart::isPrivateKey).findFirst();
         if (key.isEmpty()) {
             throw new IOException(path + " holds no private key" + hint());

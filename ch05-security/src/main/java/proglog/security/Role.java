@@ -21,8 +21,8 @@ public enum Role {
     /// The URI by which a certificate is a peer's.
     public static final String PEER_URI = "proglog:peer";
 
-    public static final String SERVER_USAGE = "1.3.6.1.5.5.7.3.1";
-    public static final String CLIENT_USAGE = "1.3.6.1.5.5.7.3.2";
+    static final String SERVER_USAGE = "1.3.6.1.5.5.7.3.1";
+    static final String CLIENT_USAGE = "1.3.6.1.5.5.7.3.2";
     private static final int URI_NAME = 6;
 
     private final boolean serves;

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /// A model and a policy, written by a test.
-public record AccessListFiles(Path model, Path policy) {
+record AccessListFiles(Path model, Path policy) {
 
     /// The shipped model.
-    public static final String PLAIN = shipped("model.conf");
+    static final String PLAIN = shipped("model.conf");
 
     /// The shipped model with roles.
     static final String ROLES =
@@ -28,7 +28,7 @@ public record AccessListFiles(Path model, Path policy) {
             PLAIN.replace("r.sub == p.sub", "regexMatch(r.sub, p.sub)")
                     .replace("r.act == p.act", "keyMatch(r.act, p.act)");
 
-    public static AccessListFiles in(Path directory, String model, String... policies)
+    static AccessListFiles in(Path directory, String model, String... policies)
             throws IOException {
         AccessListFiles files =
                 new AccessListFiles(
@@ -38,12 +38,12 @@ public record AccessListFiles(Path model, Path policy) {
         return files;
     }
 
-    public void write(String... policies) throws IOException {
+    void write(String... policies) throws IOException {
         Files.writeString(policy, String.join("\n", policies) + "\n");
     }
 
     /// An authorizer that reloads only when told to, so that it logs nothing after the test.
-    public CasbinAuthorizer open() throws IOException {
+    CasbinAuthorizer open() throws IOException {
         return CasbinAuthorizer.open(model, policy, Duration.ofDays(1));
     }
 

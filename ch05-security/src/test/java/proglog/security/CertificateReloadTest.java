@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.LoggedLines;
-import proglog.security.cli.HandshakeCase;
 import proglog.security.cli.Pki;
 
 final class CertificateReloadTest {

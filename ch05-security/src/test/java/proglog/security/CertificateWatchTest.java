@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.LoggedLines;
 import proglog.security.cli.Pki;
-import proglog.security.cli.Validity;
 
 final class CertificateWatchTest {
 
@@ -46,7 +45,7 @@ final class CertificateWatchTest {
         return CertificateWatch.guard(tls, Role.SERVER, List.of(hosts), () -> now);
     }
 
-    private boolean loads(Pki issuer, Role role, Validity validity, String... hosts) {
+    private boolean loads(Pki issuer, Role role, Pki.Period validity, String... hosts) {
         Pki.overwrite(files, issuer.identity("server", role, validity, hosts));
         return tls.check();
     }

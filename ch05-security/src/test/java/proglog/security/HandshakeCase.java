@@ -1,4 +1,4 @@
-package proglog.security.cli;
+package proglog.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,27 +10,22 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import proglog.Background;
 import proglog.LoggedLines;
-import proglog.security.HandshakeFailures;
-import proglog.security.HealthClient;
-import proglog.security.HealthServer;
-import proglog.security.MutualTls;
-import proglog.security.Role;
-import proglog.security.TlsFiles;
+import proglog.security.cli.Pki;
 
 /// The credentials of a server and a client, and the expected result of a call.
-public record HandshakeCase(
+record HandshakeCase(
         String name,
         End<ServerCredentials> server,
         End<ChannelCredentials> client,
         String clientSees,
         String serverLogs) {
 
-    public static final String HERE = "127.0.0.1";
-    public static final String UNKNOWN = "alert: certificate_unknown";
-    public static final String REFUSED = "it rejected the handshake with the alert ";
+    static final String HERE = "127.0.0.1";
+    static final String UNKNOWN = "alert: certificate_unknown";
+    static final String REFUSED = "it rejected the handshake with the alert ";
 
     /// Makes the credentials of one end.
-    public interface End<C> {
+    interface End<C> {
         C credentials(Pki ours, Pki foreign) throws IOException;
     }
 
@@ -39,7 +34,7 @@ public record HandshakeCase(
         return name;
     }
 
-    public void run(Path folder) throws IOException {
+    void run(Path folder) throws IOException {
         Pki ours = Pki.in(folder.resolve("ours"));
         Pki foreign = Pki.in(folder.resolve("foreign"));
         try (LoggedLines logged = LoggedLines.of(HandshakeFailures.class.getName());
@@ -73,12 +68,12 @@ public record HandshakeCase(
         return expected.replace("<ours>", ours.folder.toString());
     }
 
-    public static HandshakeCase accepted(
+    static HandshakeCase accepted(
             String name, End<ServerCredentials> server, End<ChannelCredentials> client) {
         return new HandshakeCase(name, server, client, "", "");
     }
 
-    public static HandshakeCase refused(
+    static HandshakeCase refused(
             String name,
             End<ServerCredentials> server,
             End<ChannelCredentials> client,
@@ -87,15 +82,15 @@ public record HandshakeCase(
         return new HandshakeCase(name, server, client, clientSees, serverLogs);
     }
 
-    public static End<ServerCredentials> server(Function<MutualTls, ServerCredentials> mode) {
+    static End<ServerCredentials> server(Function<MutualTls, ServerCredentials> mode) {
         return (ours, _) -> mode.apply(open(ours.issue("server", Role.SERVER, HERE)));
     }
 
-    public static End<ServerCredentials> peerServer(String host) {
+    static End<ServerCredentials> peerServer(String host) {
         return (ours, _) -> open(ours.issue("peer", Role.PEER, host)).peerServer();
     }
 
-    public static End<ChannelCredentials> anonymous() {
+    static End<ChannelCredentials> anonymous() {
         return (ours, _) -> {
             try (MutualTls tls = MutualTls.openAnonymous(ours.authorityFile())) {
                 return tls.client();
@@ -103,28 +98,28 @@ public record HandshakeCase(
         };
     }
 
-    public static End<ServerCredentials> server(
-            String name, Role role, Validity validity, String... hosts) {
+    static End<ServerCredentials> server(
+            String name, Role role, Pki.Period validity, String... hosts) {
         return (ours, _) -> open(ours.issue(name, role, validity, hosts)).server();
     }
 
-    public static End<ChannelCredentials> client(String name, Role role) {
+    static End<ChannelCredentials> client(String name, Role role) {
         return client(name, role, Pki.NOW);
     }
 
-    public static End<ChannelCredentials> client(String name, Role role, Validity validity) {
+    static End<ChannelCredentials> client(String name, Role role, Pki.Period validity) {
         return (ours, _) -> open(ours.issue(name, role, validity)).client();
     }
 
-    public static End<ChannelCredentials> peer(String name, Role role, String... hosts) {
+    static End<ChannelCredentials> peer(String name, Role role, String... hosts) {
         return (ours, _) -> open(ours.issue(name, role, hosts)).peerClient();
     }
 
-    public static TlsFiles trusting(Pki authority, TlsFiles files) {
+    static TlsFiles trusting(Pki authority, TlsFiles files) {
         return new TlsFiles(files.certificate(), files.key(), authority.authorityFile());
     }
 
-    public static MutualTls open(TlsFiles files) throws IOException {
+    static MutualTls open(TlsFiles files) throws IOException {
         MutualTls tls = MutualTls.open(files);
         tls.close();
         return tls;

@@ -1,16 +1,16 @@
 package proglog.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static proglog.security.cli.HandshakeCase.HERE;
-import static proglog.security.cli.HandshakeCase.REFUSED;
-import static proglog.security.cli.HandshakeCase.UNKNOWN;
-import static proglog.security.cli.HandshakeCase.accepted;
-import static proglog.security.cli.HandshakeCase.anonymous;
-import static proglog.security.cli.HandshakeCase.client;
-import static proglog.security.cli.HandshakeCase.open;
-import static proglog.security.cli.HandshakeCase.refused;
-import static proglog.security.cli.HandshakeCase.server;
-import static proglog.security.cli.HandshakeCase.trusting;
+import static proglog.security.HandshakeCase.HERE;
+import static proglog.security.HandshakeCase.REFUSED;
+import static proglog.security.HandshakeCase.UNKNOWN;
+import static proglog.security.HandshakeCase.accepted;
+import static proglog.security.HandshakeCase.anonymous;
+import static proglog.security.HandshakeCase.client;
+import static proglog.security.HandshakeCase.open;
+import static proglog.security.HandshakeCase.refused;
+import static proglog.security.HandshakeCase.server;
+import static proglog.security.HandshakeCase.trusting;
 
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import proglog.security.cli.HandshakeCase;
 import proglog.security.cli.Pki;
 
 /// [TlsContexts]. Which certificates clients and servers accept.

@@ -1,17 +1,17 @@
 package proglog.security;
 
-import static proglog.security.cli.HandshakeCase.HERE;
-import static proglog.security.cli.HandshakeCase.REFUSED;
-import static proglog.security.cli.HandshakeCase.UNKNOWN;
-import static proglog.security.cli.HandshakeCase.accepted;
-import static proglog.security.cli.HandshakeCase.anonymous;
-import static proglog.security.cli.HandshakeCase.client;
-import static proglog.security.cli.HandshakeCase.open;
-import static proglog.security.cli.HandshakeCase.peer;
-import static proglog.security.cli.HandshakeCase.peerServer;
-import static proglog.security.cli.HandshakeCase.refused;
-import static proglog.security.cli.HandshakeCase.server;
-import static proglog.security.cli.HandshakeCase.trusting;
+import static proglog.security.HandshakeCase.HERE;
+import static proglog.security.HandshakeCase.REFUSED;
+import static proglog.security.HandshakeCase.UNKNOWN;
+import static proglog.security.HandshakeCase.accepted;
+import static proglog.security.HandshakeCase.anonymous;
+import static proglog.security.HandshakeCase.client;
+import static proglog.security.HandshakeCase.open;
+import static proglog.security.HandshakeCase.peer;
+import static proglog.security.HandshakeCase.peerServer;
+import static proglog.security.HandshakeCase.refused;
+import static proglog.security.HandshakeCase.server;
+import static proglog.security.HandshakeCase.trusting;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +19,6 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import proglog.security.cli.HandshakeCase;
 
 /// Nodes accept only other nodes, and only from an address that their certificate names.
 final class PeerHandshakeTest {

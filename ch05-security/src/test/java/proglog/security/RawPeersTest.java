@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.LoggedLines;
-import proglog.security.cli.HandshakeCase;
 import proglog.security.cli.Pki;
 
 /// Nodes that connect to each other over TLS for a protocol other than gRPC.

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
 import proglog.LoggedLines;
-import proglog.security.cli.HandshakeCase;
 import proglog.security.cli.Pki;
 
 /// Connections that are not a client's: other protocols, port scans and random bytes.

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /// The validity period of a certificate.
-public record Validity(Instant from, Instant until) {
+record Validity(Instant from, Instant until) {
 
     // The clocks of other machines may be behind.
     private static final Duration SKEW = Duration.ofMinutes(5);

@@ -24,10 +24,13 @@ import picocli.CommandLine;
 import proglog.Bytes;
 import proglog.security.MutualTls;
 import proglog.security.PemFile;
-import proglog.security.Role;
 import proglog.security.TlsFiles;
 
 final class CertsCommandTest {
+
+    // The extended key usages of RFC 5280.
+    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
     private static final List<String> NAMES = List.of("ca", "server", "peer", "root", "nobody");
@@ -90,10 +93,9 @@ final class CertsCommandTest {
                 .contains(List.of(6, "proglog:peer"))
                 .hasSize(6);
         assertThat(read("root").getSubjectAlternativeNames()).isNull();
-        assertThat(read("server").getExtendedKeyUsage()).containsExactly(Role.SERVER_USAGE);
-        assertThat(read("nobody").getExtendedKeyUsage()).containsExactly(Role.CLIENT_USAGE);
-        assertThat(read("peer").getExtendedKeyUsage())
-                .containsExactly(Role.SERVER_USAGE, Role.CLIENT_USAGE);
+        assertThat(read("server").getExtendedKeyUsage()).containsExactly(SERVER_AUTH);
+        assertThat(read("nobody").getExtendedKeyUsage()).containsExactly(CLIENT_AUTH);
+        assertThat(read("peer").getExtendedKeyUsage()).containsExactly(SERVER_AUTH, CLIENT_AUTH);
     }
 
     @Test

@@ -18,12 +18,20 @@ import proglog.security.cli.CertificateAuthority.Request;
 public final class Pki {
 
     // The JDK compares with the system's clock, so the years are far from today.
-    public static final Validity NOW = years(2020, 2098);
-    public static final Validity PAST = years(2020, 2021);
-    public static final Validity FUTURE = years(2097, 2098);
+    public static final Period NOW = years(2020, 2098);
+    public static final Period PAST = years(2020, 2021);
+    public static final Period FUTURE = years(2097, 2098);
 
     public final Path folder;
     final CertificateAuthority authority;
+
+    /// When a certificate is valid.
+    public record Period(Instant from, Instant until) {
+
+        Validity validity() {
+            return new Validity(from, until);
+        }
+    }
 
     private Pki(Path folder, CertificateAuthority authority) {
         this.folder = folder;
@@ -31,13 +39,13 @@ public final class Pki {
     }
 
     public static Pki in(Path folder) {
-        Pki pki = new Pki(folder, CertificateAuthority.create("authority", NOW));
+        Pki pki = new Pki(folder, CertificateAuthority.create("authority", NOW.validity()));
         write(pki.authorityFile(), PemFile.textOf(pki.authority.identity().certificate()));
         return pki;
     }
 
-    private static Validity years(int from, int until) {
-        return new Validity(
+    private static Period years(int from, int until) {
+        return new Period(
                 Instant.parse(from + "-01-01T00:00:00Z"),
                 Instant.parse(until + "-01-01T00:00:00Z"));
     }
@@ -50,14 +58,14 @@ public final class Pki {
         return issue(name, role, NOW, hosts);
     }
 
-    public TlsFiles issue(String name, Role role, Validity validity, String... hosts) {
+    public TlsFiles issue(String name, Role role, Period period, String... hosts) {
         TlsFiles files = TlsFiles.in(folder, name.replaceAll("\\W", "_"));
-        return overwrite(files, identity(name, role, validity, hosts));
+        return overwrite(files, identity(name, role, period, hosts));
     }
 
-    public Identity identity(String name, Role role, Validity validity, String... hosts) {
+    public Identity identity(String name, Role role, Period period, String... hosts) {
         List<HostName> names = Stream.of(hosts).map(HostName::of).toList();
-        return authority.issue(new Request(name, role, names, validity));
+        return authority.issue(new Request(name, role, names, period.validity()));
     }
 
     /// Replaces the files by another identity, the key first.

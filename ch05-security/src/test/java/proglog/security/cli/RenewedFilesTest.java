@@ -146,9 +146,11 @@ final class RenewedFilesTest {
     }
 
     private static String foreign(String name) {
-        Request request = new Request(name, Role.CLIENT, List.of(), Pki.NOW);
+        Request request = new Request(name, Role.CLIENT, List.of(), Pki.NOW.validity());
         return PemFile.textOf(
-                CertificateAuthority.create("other", Pki.NOW).issue(request).certificate());
+                CertificateAuthority.create("other", Pki.NOW.validity())
+                        .issue(request)
+                        .certificate());
     }
 
     private int run(String... arguments) {
