@@ -37,7 +37,7 @@ import proglog.consensus.jraft.log.StagedLog;
 /// When JRaft truncates the front of the log, the entries are only released: retention deletes
 /// them. JRaft also does so when an installed snapshot is newer than the log, or contradicts it.
 /// Then the snapshot's log replaces this log, after all writes that JRaft had queued before.
-public final class SegmentedLogStorage implements LogStorage {
+final class SegmentedLogStorage implements LogStorage {
 
     private static final Logger logger = LoggerFactory.getLogger(SegmentedLogStorage.class);
     private static final Duration READ_PATIENCE = Duration.ofSeconds(10);
@@ -47,7 +47,7 @@ public final class SegmentedLogStorage implements LogStorage {
     private final StagedLog staged;
     private final ReadCache reads;
 
-    public SegmentedLogStorage(RaftLog log) {
+    SegmentedLogStorage(RaftLog log) {
         this.log = log;
         this.staged = log.staged();
         this.reads = new ReadCache(log);

@@ -113,7 +113,7 @@ final class ExpiryTest {
     @Test
     void looksAtAnEntryWhoseAppendHasNotReturnedYet() {
         log.append(List.of(Logs.data(1, 1, 1, 0, 60)));
-        Bytes second = log.end().next(Logs.data(2, 1, 1, 0, 60), Logs::measure).value();
+        Bytes second = Logs.encode(log, Logs.data(2, 1, 1, 0, 60));
         var _ = log.read(files -> files.append(second));
         now = now.plus(AGE);
 

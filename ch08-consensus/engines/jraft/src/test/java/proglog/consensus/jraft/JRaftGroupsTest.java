@@ -5,12 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
-import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,11 +31,12 @@ import proglog.consensus.ListMachine;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.TestCluster;
 import proglog.consensus.TestNode;
+import proglog.consensus.jraft.internals.Fields;
 import proglog.consensus.jraft.internals.LockedNode;
 import proglog.consensus.jraft.internals.PrivateMember;
-import proglog.consensus.jraft.rpc.ControlBatch;
 import proglog.consensus.jraft.rpc.GroupResources;
 import proglog.consensus.jraft.rpc.JRaftOptions;
+import proglog.consensus.jraft.rpc.SentBatches;
 import proglog.consensus.jraft.threads.Quiescence;
 
 /// Several groups on three nodes. The node `a` leads them, and `c` has no control streams, as in an
@@ -54,7 +49,7 @@ final class JRaftGroupsTest {
 
     private final List<List<TestNode>> groups =
             Stream.<List<TestNode>>generate(ArrayList::new).limit(GROUPS).toList();
-    private final AtomicInteger mostMerged = new AtomicInteger();
+    private final SentBatches batches = new SentBatches();
     private TestCluster cluster;
 
     @BeforeAll
@@ -95,22 +90,7 @@ final class JRaftGroupsTest {
     }
 
     private Engine engine(ConsensusConfig config, PeerNetwork network) {
-        network.interceptCalls(
-                new ClientInterceptor() {
-                    @Override
-                    public <Q, A> ClientCall<Q, A> interceptCall(
-                            MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-                        return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
-                            @Override
-                            public void sendMessage(Q message) {
-                                if (message instanceof ControlBatch batch) {
-                                    mostMerged.accumulateAndGet(batch.items().size(), Math::max);
-                                }
-                                super.sendMessage(message);
-                            }
-                        };
-                    }
-                });
+        network.interceptCalls(batches);
         return JRaftConsensus.engine(
                 config,
                 network,
@@ -144,8 +124,8 @@ final class JRaftGroupsTest {
             for (TestNode member : group) {
                 Background.until(() -> member.machine().applied().contains(texts.getLast()));
                 assertThat(member.machine().applied()).containsSequence(texts);
-                Object applier = PrivateMember.FSM_CALLER.get(raft(member));
-                assertThat(((Thread) PrivateMember.APPLY_THREAD.get(applier)).getName())
+                Object applier = Fields.read(PrivateMember.FSM_CALLER, raft(member));
+                assertThat(((Thread) Fields.read(PrivateMember.APPLY_THREAD, applier)).getName())
                         .startsWith("raft-worker-");
             }
         }
@@ -158,10 +138,10 @@ final class JRaftGroupsTest {
                     .map(group -> group.getFirst().consensus().barrier())
                     .toList()
                     .forEach(TestNode::get);
-            return mostMerged.get() >= GROUPS / 2;
+            return batches.mostMerged() >= GROUPS / 2;
         });
 
-        assertThat(mostMerged).hasValueGreaterThanOrEqualTo(GROUPS / 2);
+        assertThat(batches.mostMerged()).isGreaterThanOrEqualTo(GROUPS / 2);
     }
 
     @Test

@@ -46,7 +46,7 @@ final class ReservedSpaceTest {
 
     @Test
     void aDiskThatRejectsWritesIsShort() {
-        log.retry().limitBy(_ -> Optional.of("over quota"));
+        log.retry().limitBy(Logs.quota(_ -> Optional.of("over quota")));
         log.retry().stop();
         assertThatThrownBy(() -> Logs.append(log, 1, 1)).hasMessage("over quota");
 

@@ -45,6 +45,7 @@ import proglog.consensus.jraft.snapshots.SnapshotCheck;
 import proglog.consensus.jraft.snapshots.SnapshotFiles;
 import proglog.consensus.jraft.snapshots.SnapshotLinks;
 import proglog.consensus.jraft.snapshots.SnapshotTransfer;
+import proglog.consensus.jraft.snapshots.Transfers;
 import proglog.storage.SegmentedLogConfig;
 
 /// A copy of a snapshot is whole while the log goes on, and one that is not is refused.
@@ -92,7 +93,7 @@ final class SnapshotCopyTest {
 
     @Test
     void theLastStoreIsSentUpToTheSnapshotsEntry() throws Exception {
-        SnapshotTransfer transfer = links.beginTransfer(snapshot, table);
+        SnapshotTransfer transfer = Transfers.begin(links, snapshot, table);
         Logs.append(log, 3, 10);
 
         byte[] sent = fetch(transfer, last);
@@ -106,7 +107,7 @@ final class SnapshotCopyTest {
     void aDamagedStoreIsNotSent() throws IOException {
         write(flipped(copy(), first, 500), snapshot);
 
-        assertThatThrownBy(() -> fetch(links.beginTransfer(snapshot, table), first))
+        assertThatThrownBy(() -> fetch(Transfers.begin(links, snapshot, table), first))
                 .isInstanceOf(IOException.class);
         assertThat(damage).singleElement().asString().contains(first + ", position 32");
     }
@@ -184,11 +185,11 @@ final class SnapshotCopyTest {
 
     @Test
     void linksToDeletedSegmentsStayOnlyWhileTheyAreSent() throws IOException {
-        SnapshotTransfer transfer = links.beginTransfer(snapshot, table);
+        SnapshotTransfer transfer = Transfers.begin(links, snapshot, table);
         links.unlinkBefore(INDEX);
         assertThat(snapshot.resolve(first)).exists();
 
-        links.endTransfer(transfer);
+        Transfers.end(links, transfer);
         links.unlinkBefore(INDEX);
 
         assertThat(StoreName.in(snapshot)).containsExactly(new StoreName(last));
@@ -263,7 +264,7 @@ final class SnapshotCopyTest {
 
     private SnapshotDownload download(JRaftSnapshotStorage storage, SnapshotDownload.Leader leader)
             throws InterruptedException {
-        long id = FileService.getInstance().addReader(links.beginTransfer(snapshot, table));
+        long id = FileService.getInstance().addReader(Transfers.begin(links, snapshot, table));
         SnapshotDownload download = new SnapshotDownload(leader, id, storage);
         download.start();
         download.join();

@@ -9,7 +9,6 @@ import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
-import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.storage.FileService;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
@@ -26,12 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
-import proglog.consensus.jraft.rpc.FollowerProgress;
-import proglog.consensus.jraft.rpc.SnapshotOffer;
+import proglog.consensus.jraft.rpc.Offers;
 import proglog.consensus.jraft.snapshots.DownloadProgress;
 import proglog.consensus.jraft.snapshots.SavedSnapshot;
 import proglog.consensus.jraft.snapshots.SnapshotLinks;
-import proglog.consensus.jraft.snapshots.SnapshotSource;
+import proglog.consensus.jraft.snapshots.Transfers;
 
 /// A snapshot can be fetched while it is open, and afterwards while a download goes on.
 final class SnapshotSourceTest {
@@ -68,7 +66,7 @@ final class SnapshotSourceTest {
             uri = source.generateURIForCopy();
 
             assertThat(source.generateURIForCopy())
-                    .isEqualTo("remote://127.0.0.1:0/" + SnapshotSource.readerId(uri));
+                    .isEqualTo("remote://127.0.0.1:0/" + Transfers.readerId(uri));
         }
 
         assertThat(fetch(uri))
@@ -107,7 +105,7 @@ final class SnapshotSourceTest {
     void outlastsANewerSnapshotUntilItsDownloadEnds() throws Exception {
         SnapshotReader source = open();
         String uri = source.generateURIForCopy();
-        DownloadProgress download = offer(uri).download();
+        DownloadProgress download = Offers.begin(uri, SavedSnapshot.meta(5, 3));
         fetch(uri);
         save(6);
 
@@ -128,11 +126,11 @@ final class SnapshotSourceTest {
     void reachesAFollowerInSmallPieces() throws Exception {
         try (SnapshotReader source = open()) {
             String uri = source.generateURIForCopy();
-            DownloadProgress progress = offer(uri).download();
+            DownloadProgress progress = Offers.begin(uri, SavedSnapshot.meta(5, 3));
             var download =
                     new SnapshotDownload(
                             SnapshotSourceTest::serveFourBytes,
-                            SnapshotSource.readerId(uri),
+                            Transfers.readerId(uri),
                             storage("follower", () -> false));
 
             download.start();
@@ -152,7 +150,7 @@ final class SnapshotSourceTest {
             var download =
                     new SnapshotDownload(
                             SnapshotSourceTest::serveFourBytes,
-                            SnapshotSource.readerId(source.generateURIForCopy()),
+                            Transfers.readerId(source.generateURIForCopy()),
                             storage("follower", () -> false));
 
             download.close();
@@ -209,17 +207,11 @@ final class SnapshotSourceTest {
         return Objects.requireNonNull(storage.open());
     }
 
-    private static SnapshotOffer offer(String uri) {
-        var request =
-                InstallSnapshotRequest.newBuilder().setUri(uri).setMeta(SavedSnapshot.meta(5, 3));
-        return SnapshotOffer.begin(request.buildPartial(), new FollowerProgress(), (_, _) -> {});
-    }
-
     /// Asks for the first byte of the state.
     private static Message fetch(String uri) {
         GetFileRequest request =
                 GetFileRequest.newBuilder()
-                        .setReaderId(SnapshotSource.readerId(uri))
+                        .setReaderId(Transfers.readerId(uri))
                         .setFilename("state")
                         .setOffset(0)
                         .setCount(1)

@@ -150,7 +150,7 @@ public enum PrivateMember {
 
     /// The value of this field in `owner`. In a started node, only [#PAUSE_TIMER] and
     /// [#SNAPSHOT_READER] may be null.
-    public Object get(Object owner) {
+    Object get(Object owner) {
         try {
             return ((Field) member()).get(owner);
         } catch (IllegalAccessException e) {

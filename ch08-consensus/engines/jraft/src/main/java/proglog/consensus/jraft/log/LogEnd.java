@@ -48,7 +48,7 @@ public record LogEnd(
     }
 
     /// The entry that `added` becomes at this end.
-    public RaftEntry next(NewEntry added, Function<Bytes, Measure> measure) {
+    RaftEntry next(NewEntry added, Function<Bytes, Measure> measure) {
         if (added.index() != nextIndex) {
             throw new IllegalStateException(
                     "entry %s was to be appended where %s belongs"

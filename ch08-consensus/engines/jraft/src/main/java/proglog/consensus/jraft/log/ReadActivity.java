@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// older follower never sets it.
 public final class ReadActivity {
 
-    public static final int UNREAD_ENTRIES = 16;
-    public static final long UNREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final int UNREAD_ENTRIES = 16;
+    static final long UNREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int FIELD = 1_000;
     private static final UnknownFieldSet MARK =

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Batch;
@@ -30,11 +29,6 @@ public final class WriteRetry {
     /// From now on, [#append] asks `quota` why so many bytes may not be written.
     public void limitBy(Quota quota) {
         this.quota = quota;
-    }
-
-    /// The same with one `quota` for all entries.
-    public void limitBy(LongFunction<Optional<String>> quota) {
-        limitBy(new Quota(quota, quota));
     }
 
     /// Appends `entries` as [#run] does. Beyond the quota it waits as for a full disk, unless they

@@ -20,7 +20,7 @@ import proglog.consensus.jraft.threads.SharedTimer;
 /// item is:
 ///
 ///     | group's length: 2 | group | frame's length: 4 | an RpcFrame |
-public record ControlBatch(List<Item> items) {
+record ControlBatch(List<Item> items) {
 
     static final MethodDescriptor<ControlBatch, ControlBatch> METHOD =
             MethodDescriptor.newBuilder(new Marshaller(), new Marshaller())

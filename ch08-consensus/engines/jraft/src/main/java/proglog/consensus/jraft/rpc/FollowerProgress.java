@@ -16,7 +16,7 @@ import proglog.consensus.jraft.snapshots.DownloadProgress;
 ///   gets further than the failed ones.
 /// - Its lag may be what it had to fetch at first, including the snapshot, and 32 MiB more. Only a
 ///   follower that is slower than the appends exceeds that, and it would never catch up.
-public final class FollowerProgress {
+final class FollowerProgress {
 
     static final long SLACK_BYTES = 32 * 1024 * 1024;
 

@@ -12,12 +12,11 @@ import proglog.consensus.jraft.snapshots.SnapshotTransfer;
 
 /// A call that offers a snapshot to a follower. It keeps the follower's progress up to date, and
 /// passes the response on to JRaft's `callback`. Thread-safe.
-public record SnapshotOffer(
-        FollowerProgress follower, DownloadProgress download, InvokeCallback callback)
+record SnapshotOffer(FollowerProgress follower, DownloadProgress download, InvokeCallback callback)
         implements InvokeCallback {
 
     /// Notes that `request` is being sent.
-    public static SnapshotOffer begin(
+    static SnapshotOffer begin(
             InstallSnapshotRequest request, FollowerProgress follower, InvokeCallback callback) {
         SnapshotTransfer transfer = SnapshotSource.transfer(request.getUri());
         long index = request.getMeta().getLastIncludedIndex();

@@ -18,7 +18,7 @@ public final class DownloadProgress {
     private boolean isOver;
 
     /// Notes that the follower has fetched a piece of `count` bytes.
-    public synchronized void fetched(int count, boolean isLast, long now) {
+    synchronized void fetched(int count, boolean isLast, long now) {
         firstNanos = bytes == 0 ? now : firstNanos;
         lastNanos = now;
         bytes += count;

@@ -48,7 +48,7 @@ public final class SnapshotLinks {
     }
 
     /// Begins to send the snapshot in `folder`, whose files are in `table`.
-    public SnapshotTransfer beginTransfer(Path folder, LocalSnapshotMetaTable table) {
+    SnapshotTransfer beginTransfer(Path folder, LocalSnapshotMetaTable table) {
         changing.lock();
         try {
             addStores(folder, table);
@@ -69,7 +69,7 @@ public final class SnapshotLinks {
         }
     }
 
-    public void endTransfer(SnapshotTransfer transfer) {
+    void endTransfer(SnapshotTransfer transfer) {
         transfers.remove(transfer);
     }
 

@@ -73,7 +73,7 @@ public final class SnapshotSource extends LocalSnapshotReader {
     }
 
     /// The id of the reader in the `uri` of an offer.
-    public static long readerId(String uri) {
+    static long readerId(String uri) {
         return Long.parseLong(uri.substring(uri.lastIndexOf('/') + 1));
     }
 

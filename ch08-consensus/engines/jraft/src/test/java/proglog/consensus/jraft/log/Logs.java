@@ -9,6 +9,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import proglog.Bytes;
 import proglog.consensus.Measure;
 import proglog.storage.StorageListener;
@@ -64,6 +66,16 @@ public final class Logs {
                 term,
                 EntryKind.CONFIGURATION,
                 ByteBuffer.wrap((peers + "\n\n\n").getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /// What `log` would store for `entry` as its next one.
+    public static Bytes encode(RaftLog log, NewEntry entry) {
+        return log.end().next(entry, Logs::measure).value();
+    }
+
+    /// One limit for all entries, with or without records.
+    public static Quota quota(LongFunction<Optional<String>> limit) {
+        return new Quota(limit, limit);
     }
 
     /// Appends `count` commands of one record each, at the times that are their indexes.

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.OffsetOutOfRangeException;
 import proglog.consensus.jraft.snapshots.SnapshotLinks;
+import proglog.consensus.jraft.snapshots.Transfers;
 import proglog.storage.SegmentInfo;
 import proglog.storage.SegmentedLog;
 import proglog.storage.SegmentedLogConfig;
@@ -157,7 +158,7 @@ final class RetentionTest {
                             .build());
             var links = new SnapshotLinks(directory.resolve("snapshots"), _ -> {});
             links.unlinkBefore(31);
-            var _ = links.beginTransfer(snapshot, listedBefore);
+            var _ = Transfers.begin(links, snapshot, listedBefore);
 
             assertThat(log.firstIndex()).isEqualTo(31);
             assertThat(log.read(31).firstOffset()).isEqualTo(30);

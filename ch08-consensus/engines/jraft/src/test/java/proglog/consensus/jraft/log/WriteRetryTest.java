@@ -69,13 +69,13 @@ final class WriteRetryTest {
     @Test
     void commandsWaitBeyondTheQuotaButAnElectionDoesNot() throws Exception {
         try (RaftLog log = Logs.open(directory)) {
-            log.retry().limitBy(_ -> Optional.of("the disk is full"));
+            log.retry().limitBy(Logs.quota(_ -> Optional.of("the disk is full")));
             log.append(List.of(Logs.noOp(1, 1)));
             try (var appending = Background.start(() -> appendMany(log))) {
                 Background.until(() -> log.retry().obstacle().isPresent());
                 assertThat(log.nextIndex()).isEqualTo(2);
 
-                log.retry().limitBy(_ -> Optional.empty());
+                log.retry().limitBy(Logs.quota(_ -> Optional.empty()));
 
                 appending.result();
                 assertThat(log.nextIndex()).isEqualTo(102);
@@ -86,7 +86,7 @@ final class WriteRetryTest {
     @Test
     void aTrimDoesNotWaitBeyondTheQuota() {
         try (RaftLog log = Logs.open(directory)) {
-            log.retry().limitBy(_ -> Optional.of("the disk is full"));
+            log.retry().limitBy(Logs.quota(_ -> Optional.of("the disk is full")));
             log.retry().stop(); // so that a wait would fail
 
             log.append(List.of(Logs.data(1, 1, 0, 0, 9)));
@@ -136,10 +136,12 @@ final class WriteRetryTest {
     @Test
     void anInterruptEndsTheRetriesAndStaysSet() {
         try (RaftLog log = Logs.open(directory)) {
-            log.retry().limitBy(_ -> Optional.of("the disk is full"));
+            log.retry().limitBy(Logs.quota(_ -> Optional.of("the disk is full")));
             log.retry()
                     .onObstacle(() -> {
-                        log.retry().limitBy(_ -> Optional.empty()); // a retry would succeed
+                        log.retry()
+                                .limitBy(
+                                        Logs.quota(_ -> Optional.empty())); // a retry would succeed
                         Thread.currentThread().interrupt();
                     });
 

@@ -9,11 +9,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import proglog.consensus.jraft.log.ReadActivity;
 
 final class CommitNoticesTest {
+
+    private static final int BURST = 1_000; // entries
 
     private final List<String> events = new ArrayList<>();
     private long nanos;
@@ -32,7 +35,7 @@ final class CommitNoticesTest {
 
     @Test
     void anUnreadFollowerGetsItWithTheNextSweepUnlessAnEntryCarriesIt() {
-        acknowledge(ReadActivity.UNREAD_ENTRIES);
+        acknowledge(BURST);
         notices.send();
         acknowledge(1);
         notices.sweep();
@@ -47,7 +50,7 @@ final class CommitNoticesTest {
 
     @Test
     void aFollowerWhoseReaderKeepsUpGetsItAtOnce() {
-        acknowledge(ReadActivity.UNREAD_ENTRIES);
+        acknowledge(BURST);
         follower.read();
         acknowledge(1);
 
@@ -56,25 +59,12 @@ final class CommitNoticesTest {
         assertThat(events).containsExactly("notice");
     }
 
-    @Test
-    void aReaderHasASecondToReadABurst() {
-        for (int i = 0; i < 1_000; i++) {
-            follower.applied(0);
-        }
-        Message response = AppendEntriesResponse.newBuilder().setTerm(1).setSuccess(true).build();
-
-        assertThat(ReadActivity.isUnread(follower.mark(response, ReadActivity.UNREAD_NANOS - 1)))
-                .isFalse();
-        assertThat(ReadActivity.isUnread(follower.mark(response, ReadActivity.UNREAD_NANOS)))
-                .isTrue();
-    }
-
     // The response goes through its encoding on the wire.
     private void acknowledge(int entries) {
         for (int i = 0; i < entries; i++) {
             follower.applied(nanos);
         }
-        nanos += ReadActivity.UNREAD_NANOS;
+        nanos += TimeUnit.SECONDS.toNanos(1);
         Message response =
                 follower.mark(
                         AppendEntriesResponse.newBuilder().setTerm(1).setSuccess(true).build(),

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import proglog.consensus.jraft.rpc.FollowerProgress.Seen;
 import proglog.consensus.jraft.snapshots.DownloadProgress;
+import proglog.consensus.jraft.snapshots.Transfers;
 
 /// The leader keeps entries for a follower only while that follower catches up.
 final class FollowerProgressTest {
@@ -87,7 +88,7 @@ final class FollowerProgressTest {
         DownloadProgress download = offer();
         fetch(download, MB);
         pass(100);
-        download.fetched(MB, true, now);
+        Transfers.fetched(download, MB, true, now);
 
         pass(120);
         assertThat(needs(SNAPSHOT + 1, 0)).isTrue();
@@ -228,7 +229,7 @@ final class FollowerProgressTest {
 
     private void fetch(DownloadProgress download, int bytes) {
         pass(1);
-        download.fetched(bytes, false, now);
+        Transfers.fetched(download, bytes, false, now);
     }
 
     private void pass(int seconds) {

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.TestCertificates;
 import proglog.consensus.jraft.internals.ReplicatorPause;
+import proglog.consensus.jraft.snapshots.Transfers;
 
 final class PeerClientTest {
 
@@ -89,7 +90,7 @@ final class PeerClientTest {
     void aLeaderKeepsAConnectionThatIsLateWhileTheFollowerFetches() {
         calls.send(SNAPSHOT, (_, _) -> ended.add("snapshot"), 1);
         long later = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        calls.progress().offered(1, 100, later).fetched(1, false, later);
+        Transfers.fetched(calls.progress().offered(1, 100, later), 1, false, later);
 
         ping();
         calls.expire(later);

@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import proglog.Background;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerNetwork;
-import proglog.consensus.jraft.snapshots.SnapshotSource;
 import proglog.consensus.jraft.snapshots.SnapshotState;
+import proglog.consensus.jraft.snapshots.Transfers;
 
 /// An empty follower that stores nothing, and downloads a snapshot only as a test says. For many
 /// threads.
@@ -86,7 +86,7 @@ public final class ScriptedFollower implements AutoCloseable {
         String uri = offer.offer().getUri();
         GetFileRequest request =
                 GetFileRequest.newBuilder()
-                        .setReaderId(SnapshotSource.readerId(uri))
+                        .setReaderId(Transfers.readerId(uri))
                         .setFilename(SnapshotState.FILE)
                         .setOffset(0)
                         .setCount(1)

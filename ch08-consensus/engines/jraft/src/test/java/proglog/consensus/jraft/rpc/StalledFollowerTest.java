@@ -24,10 +24,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
 import proglog.consensus.TestCluster;
 import proglog.consensus.TestNode;
-import proglog.consensus.jraft.Fields;
 import proglog.consensus.jraft.JRaftConsensus;
+import proglog.consensus.jraft.internals.Fields;
 import proglog.consensus.jraft.internals.PrivateMember;
 import proglog.consensus.jraft.internals.ReleasedEntries;
+import proglog.consensus.jraft.log.Logs;
 import proglog.consensus.jraft.log.WriteRetry;
 import proglog.consensus.jraft.snapshots.SnapshotDirectory;
 
@@ -52,7 +53,7 @@ final class StalledFollowerTest {
     void stall() {
         cluster.append("stored");
         cluster.agreeOn("stored");
-        writes().limitBy(_ -> Optional.of("the disk is full"));
+        writes().limitBy(Logs.quota(_ -> Optional.of("the disk is full")));
         cluster.append("stalls");
         Background.until(() -> writes().obstacle().isPresent());
     }
@@ -113,7 +114,7 @@ final class StalledFollowerTest {
     }
 
     private void resumeWrites() {
-        writes().limitBy(_ -> Optional.empty());
+        writes().limitBy(Logs.quota(_ -> Optional.empty()));
     }
 
     private void appendToSnapshotsOnly(String text) {
@@ -149,7 +150,8 @@ final class StalledFollowerTest {
     }
 
     private long offers() {
-        var group = (ReplicatorGroup) PrivateMember.REPLICATORS.get(raft(cluster.leader()));
+        var group =
+                (ReplicatorGroup) Fields.read(PrivateMember.REPLICATORS, raft(cluster.leader()));
         return Optional.ofNullable(group.getReplicator(JRaftOptions.peer(follower.node())))
                 .map(id ->
                         (long)

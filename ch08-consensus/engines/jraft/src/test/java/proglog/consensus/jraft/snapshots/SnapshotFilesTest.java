@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.consensus.CommandLog;
-import proglog.consensus.jraft.SegmentedLogStorage;
+import proglog.consensus.jraft.LogStorages;
 import proglog.consensus.jraft.log.Logs;
 import proglog.consensus.jraft.log.RaftLog;
 import proglog.consensus.jraft.log.RaftLogSettings;
@@ -81,7 +82,7 @@ final class SnapshotFilesTest {
 
             assertThat(load(log, names, 444)).isEqualTo("the state");
             assertThat(log.nextIndex()).isEqualTo(1); // JRaft's queue is written first
-            assertThat(new SegmentedLogStorage(log).truncatePrefix(445)).isTrue();
+            assertThat(LogStorages.of(log).truncatePrefix(445)).isTrue();
 
             assertHolds(log, 444);
             assertThat(log.epoch()).isGreaterThan(epoch);
@@ -97,7 +98,7 @@ final class SnapshotFilesTest {
         try (RaftLog leader = leader();
                 RaftLog log = Logs.open(root.resolve("behind"))) {
             Logs.append(log, 3, 50);
-            SegmentedLogStorage storage = new SegmentedLogStorage(log);
+            LogStorage storage = LogStorages.of(log);
             load(log, save(leader, 444), 444);
 
             assertThat(storage.truncatePrefix(41)).isTrue(); // was still queued
@@ -117,7 +118,7 @@ final class SnapshotFilesTest {
             assertThat(reader.next().term()).isEqualTo(2);
 
             load(log, save(leader, 444), 444);
-            assertThat(new SegmentedLogStorage(log).reset(445)).isTrue();
+            assertThat(LogStorages.of(log).reset(445)).isTrue();
 
             assertHolds(log, 444);
             assertThat(reader.next().index()).isEqualTo(11); // goes on in the new log
@@ -132,7 +133,7 @@ final class SnapshotFilesTest {
             long epoch = leader.epoch();
 
             assertThat(load(leader, names, 444)).isEqualTo("the state");
-            assertThat(new SegmentedLogStorage(leader).truncatePrefix(445)).isTrue();
+            assertThat(LogStorages.of(leader).truncatePrefix(445)).isTrue();
 
             assertHolds(leader, 500);
             assertThat(leader.epoch()).isEqualTo(epoch);
@@ -147,7 +148,7 @@ final class SnapshotFilesTest {
             load(log, save(leader, 444), 444);
             Logs.append(log, 3, 20); // were still queued
 
-            assertThat(new SegmentedLogStorage(log).truncatePrefix(445)).isTrue();
+            assertThat(LogStorages.of(log).truncatePrefix(445)).isTrue();
 
             assertHolds(log, 460);
             assertThat(root.resolve("late/log.new")).doesNotExist();
@@ -166,7 +167,7 @@ final class SnapshotFilesTest {
             log.expireBefore(200);
             assertThat(log.firstIndex()).isGreaterThan(10);
 
-            assertThat(new SegmentedLogStorage(log).truncatePrefix(11)).isTrue();
+            assertThat(LogStorages.of(log).truncatePrefix(11)).isTrue();
 
             assertThat(log.nextIndex()).isEqualTo(301);
         }
@@ -269,7 +270,7 @@ final class SnapshotFilesTest {
                 Files.write(snapshot.resolve(name), whole);
             }
             load(log, names, 500);
-            new SegmentedLogStorage(log).truncatePrefix(501);
+            LogStorages.of(log).truncatePrefix(501);
             assertHolds(log, 500);
         }
     }
