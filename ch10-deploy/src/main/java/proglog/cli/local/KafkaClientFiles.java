@@ -18,7 +18,7 @@ import proglog.text.ShellCommand;
 
 /// The files with which Kafka's clients reach a local cluster as `root`: `kcat.conf` for all that
 /// are built on librdkafka, and `client.properties` for Java's. Immutable.
-public record KafkaClientFiles(ClusterDirectory directory, ClusterPlan plan) {
+record KafkaClientFiles(ClusterDirectory directory, ClusterPlan plan) {
 
     private Path kcat() {
         return directory.kcatSettings().toAbsolutePath();
@@ -36,7 +36,7 @@ public record KafkaClientFiles(ClusterDirectory directory, ClusterPlan plan) {
                 .collect(Collectors.joining(",", "bootstrap.servers=", ""));
     }
 
-    public void write() throws IOException {
+    void write() throws IOException {
         List<String> kcat = new ArrayList<>(List.of(ClusterFiles.HEADING, servers()));
         List<String> java = new ArrayList<>(kcat);
         TlsFiles root = TlsFiles.in(directory.certificates().toAbsolutePath(), "root");

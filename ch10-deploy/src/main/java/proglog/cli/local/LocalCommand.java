@@ -16,7 +16,7 @@ import proglog.cli.terminal.CommandContext;
 
 /// Base class of the commands for the local cluster.
 @Command(mixinStandardHelpOptions = true)
-public abstract class LocalCommand implements Callable<Integer> {
+abstract class LocalCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
@@ -73,7 +73,7 @@ public abstract class LocalCommand implements Callable<Integer> {
     }
 
     /// The leader, as text for the user.
-    public static String describeLeader(Optional<String> leader) {
+    static String describeLeader(Optional<String> leader) {
         return leader.map(name -> name + " leads").orElse("no leader: most nodes are down");
     }
 }

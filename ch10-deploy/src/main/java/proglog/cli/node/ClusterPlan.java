@@ -75,10 +75,6 @@ public record ClusterPlan(int nodes, int port, EngineKind engine, Map<Setting, S
     }
 
     /// A plan with default settings.
-    public ClusterPlan(int nodes, int port) {
-        this(nodes, port, EngineKind.JRAFT, Map.of());
-    }
-
     static ClusterPlan parse(String text) {
         Properties found = new Properties();
         try {

@@ -41,7 +41,7 @@ public record LocalNode(Path cluster, int index, int port) {
         return folder().resolve("node.yaml");
     }
 
-    public Path pidFile() {
+    Path pidFile() {
         return folder().resolve(PidFile.NAME);
     }
 

@@ -25,7 +25,7 @@ public record PidFile(Path path) {
     private static final Pattern PID = Pattern.compile("(?:process )?(\\d{1,18})(?: |$)");
 
     /// Writes a new ticket, which cancels any earlier one, and returns it.
-    public String issueTicket() throws IOException {
+    String issueTicket() throws IOException {
         String ticket = "starting-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
         if (!new LockFile(path).offer(ticket)) {
             throw new IOException("a node has just locked %s; try again".formatted(path));
@@ -40,7 +40,7 @@ public record PidFile(Path path) {
         return ticket == null ? () -> {} : new PidFile(Path.of(NAME)).lock(ticket);
     }
 
-    public Closeable lock(String ticket) throws IOException {
+    Closeable lock(String ticket) throws IOException {
         return new LockFile(path)
                 .take(ticket, String.valueOf(ProcessHandle.current().pid()))
                 .orElseThrow(() -> new IOException("a later command has cancelled this start"));

@@ -1,4 +1,4 @@
-package proglog.cli.node;
+package proglog.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.cli.TestCli;
+import proglog.cli.node.ClusterDirectory;
+import proglog.cli.node.LocalClusters;
 import proglog.storage.PortableFiles;
 
 /// A cluster that an earlier version has made in a checkout's `target/cluster`.
@@ -60,7 +62,7 @@ final class ClusterMoveTest {
 
     @Test
     void movesAtUpIfItIsStopped() throws IOException {
-        former.write(new ClusterPlan(3, cli.port()));
+        former.write(LocalClusters.plan(3, cli.port()));
         Files.createFile(Files.createDirectory(usual.path()).resolve("lock"));
 
         assertThat(cli.run("up", "1").printed())
@@ -74,7 +76,7 @@ final class ClusterMoveTest {
 
     @Test
     void staysInUseIfItsNewPlaceIsTaken() throws IOException {
-        former.write(new ClusterPlan(1, cli.port()));
+        former.write(LocalClusters.plan(1, cli.port()));
         Path notes = Files.createFile(Files.createDirectory(usual.path()).resolve("notes"));
 
         assertThat(cli.run("down").printed())
@@ -85,7 +87,7 @@ final class ClusterMoveTest {
 
     @Test
     void staysIfTheVariableNamesIt() throws IOException {
-        former.write(new ClusterPlan(1, cli.port()));
+        former.write(LocalClusters.plan(1, cli.port()));
 
         assertThat(naming(former).run("down").exitCode()).isZero();
 
@@ -94,7 +96,7 @@ final class ClusterMoveTest {
 
     @Test
     void isDeletedWhereItLies() throws IOException {
-        former.write(new ClusterPlan(1, cli.port()));
+        former.write(LocalClusters.plan(1, cli.port()));
 
         assertThat(cli.run("down", "--delete").printed())
                 .endsWith("deleted %s\n".formatted(former.path()));

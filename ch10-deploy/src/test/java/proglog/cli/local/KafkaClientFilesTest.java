@@ -10,7 +10,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.cli.node.ClusterDirectory;
-import proglog.cli.node.ClusterPlan;
+import proglog.cli.node.LocalClusters;
 
 final class KafkaClientFilesTest {
 
@@ -22,7 +22,7 @@ final class KafkaClientFilesTest {
         Path authority = Files.createDirectory(directory.certificates()).resolve("ca.pem");
         Files.writeString(authority, "one\ntwo\n");
 
-        new KafkaClientFiles(directory, new ClusterPlan(2, 9400)).write();
+        new KafkaClientFiles(directory, LocalClusters.plan(2, 9400)).write();
 
         Properties java = new Properties();
         java.load(new StringReader(Files.readString(folder.resolve("client.properties"))));
@@ -37,7 +37,7 @@ final class KafkaClientFilesTest {
     void theCommandOfKcatQuotesItsFileForTheShell() {
         var directory = new ClusterDirectory(folder.resolve("it's"));
 
-        assertThat(new KafkaClientFiles(directory, new ClusterPlan(1, 9400)).kcatLine())
+        assertThat(new KafkaClientFiles(directory, LocalClusters.plan(1, 9400)).kcatLine())
                 .startsWith("kcat -F '")
                 .contains("it'\\''s")
                 .endsWith("kcat.conf' -L");

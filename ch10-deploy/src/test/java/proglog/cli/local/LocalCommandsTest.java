@@ -1,4 +1,4 @@
-package proglog.cli.node;
+package proglog.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,10 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.Background;
-import proglog.agent.Setting;
 import proglog.cli.TestCli;
-import proglog.cli.local.LocalCommand;
-import proglog.consensus.EngineKind;
+import proglog.cli.node.ClusterPlan;
+import proglog.cli.node.LocalClusters;
+import proglog.cli.node.LocalNode;
+import proglog.cli.node.RunningNode;
 
 /// The commands of the local cluster without a running node.
 final class LocalCommandsTest {
@@ -50,7 +50,7 @@ final class LocalCommandsTest {
     @ParameterizedTest
     @CsvSource({"kill,3", "start,-1", "logs,node-3", "kill,''"})
     void nameTheNodesThereAre(String command, String node) throws IOException {
-        cli.directory().write(new ClusterPlan(3, 9400));
+        cli.directory().write(LocalClusters.plan(3, 9400));
 
         assertThat(cli.run(command, node))
                 .isEqualTo(ended(2, "no node '%s'; there are 0 to 2".formatted(node)));
@@ -58,7 +58,7 @@ final class LocalCommandsTest {
 
     @Test
     void rejectKillingAStoppedNode() throws IOException {
-        cli.directory().write(new ClusterPlan(3, 9400));
+        cli.directory().write(LocalClusters.plan(3, 9400));
 
         assertThat(cli.run("kill", "1")).isEqualTo(ended(1, "node-1 is not running"));
     }
@@ -115,7 +115,7 @@ final class LocalCommandsTest {
     @CsvSource({"PROGLOG_RETAIN_AGE, 1h", "PROGLOG_ENGINE, atomix", "PROGLOG_DATA_DIR, data"})
     void startNoNodeWithAnotherSettingThanItsClusters(String variable, String value)
             throws IOException {
-        cli.directory().write(new ClusterPlan(1, cli.port()));
+        cli.directory().write(LocalClusters.plan(1, cli.port()));
 
         TestCli.Result start = cli.with(variable, value).run("start", "0");
 
@@ -152,7 +152,7 @@ final class LocalCommandsTest {
 
     @Test
     void rejectFewerNodesThanExist() throws IOException {
-        cli.directory().write(new ClusterPlan(3, cli.port()));
+        cli.directory().write(LocalClusters.plan(3, cli.port()));
 
         assertThat(cli.run("up", "1"))
                 .isEqualTo(
@@ -163,13 +163,7 @@ final class LocalCommandsTest {
     }
 
     @Test
-    void giveTheNodesTheirZonesInTurn() {
-        var plan = new ClusterPlan(4, cli.port(), EngineKind.JRAFT, Map.of(Setting.ZONE, "a,b,c"));
-        ClusterPlan stored = ClusterPlan.parse(plan.text());
-
-        assertThat(cli.directory().nodes(stored))
-                .extracting(node -> stored.yaml(node).replaceAll("[\"'\n]", ""))
-                .containsExactly("zone: a", "zone: b", "zone: c", "zone: a");
+    void rejectAZoneWithASpace() {
         assertThat(cli.run("up", "--zones", "a,b c").printed()).contains("a zone is 'a,b c'");
     }
 
@@ -189,7 +183,7 @@ final class LocalCommandsTest {
 
     @Test
     void printTheLastLinesOfANode() throws IOException {
-        cli.directory().write(new ClusterPlan(3, 9400));
+        cli.directory().write(LocalClusters.plan(3, 9400));
         LocalNode node = cli.directory().nodes().get(1);
         Files.createDirectories(node.folder());
         Files.writeString(node.log(), "one\ntwo\nthree\n");
@@ -202,7 +196,7 @@ final class LocalCommandsTest {
 
     @Test
     void stopWithoutARunningNode() throws IOException {
-        cli.directory().write(new ClusterPlan(1, 9400));
+        cli.directory().write(LocalClusters.plan(1, 9400));
 
         assertThat(cli.run("down"))
                 .extracting(TestCli.Result::exitCode, TestCli.Result::printed)
@@ -211,7 +205,7 @@ final class LocalCommandsTest {
 
     @Test
     void printALineThatHasNotEndedYet() throws IOException {
-        cli.directory().write(new ClusterPlan(1, 9400));
+        cli.directory().write(LocalClusters.plan(1, 9400));
         LocalNode node = cli.directory().nodes().getFirst();
         assertThat(cli.run("logs", "0")).isEqualTo(ended(1, "node-0 has no server log yet"));
         Files.createDirectories(node.folder());
@@ -223,7 +217,7 @@ final class LocalCommandsTest {
 
     @Test
     void followTheServerLogUntilTheOutputFails() throws IOException, InterruptedException {
-        cli.directory().write(new ClusterPlan(1, 9400));
+        cli.directory().write(LocalClusters.plan(1, 9400));
         LocalNode node = cli.directory().nodes().getFirst();
         Files.createDirectories(node.folder());
         Files.writeString(node.log(), "1");

@@ -1,4 +1,4 @@
-package proglog.cli.node;
+package proglog.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -19,16 +18,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import proglog.cli.TestCli;
-import proglog.cli.local.KafkaClientFiles;
+import proglog.cli.node.ClusterPlan;
+import proglog.cli.node.LocalClusters;
 
 /// What `up` and `down --delete` do with files that Proglog has not made.
-final class ClusterFilesTest {
+final class OtherFilesTest {
 
     private final Path scratch;
     private final TestCli cli;
     private final Path cluster;
 
-    ClusterFilesTest(@TempDir Path scratch) throws IOException {
+    OtherFilesTest(@TempDir Path scratch) throws IOException {
         this.scratch = scratch;
         this.cli = TestCli.withQuickNodes(scratch);
         this.cluster = cli.directory().path();
@@ -61,24 +61,12 @@ final class ClusterFilesTest {
     }
 
     private void makeStoppedCluster() throws IOException {
-        ClusterPlan plan = new ClusterPlan(2, cli.port());
+        ClusterPlan plan = LocalClusters.plan(2, cli.port());
         cli.directory().write(plan);
         cli.directory().writeSettings(plan);
         succeed("certs", "--dir", cli.directory().certificates().toString());
         new KafkaClientFiles(cli.directory(), plan).write();
         put("node-0/data/log/0.store", "node-1/log", "acl/policy.csv", "console-token");
-    }
-
-    @Test
-    @DisabledOnOs(OS.WINDOWS)
-    void otherUsersCannotReadTheServerLogsOrTheSettings() throws IOException {
-        Files.createDirectories(cluster);
-        Files.setPosixFilePermissions(cluster, PosixFilePermissions.fromString("rwxr-xr-x"));
-
-        new ClusterFiles(cli.directory()).claim();
-
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(cluster)))
-                .isEqualTo("rwxr-x---");
     }
 
     @ParameterizedTest
@@ -142,7 +130,7 @@ final class ClusterFilesTest {
     @Test
     @DisabledOnOs(OS.WINDOWS) // a link needs a privilege there
     void certificatesBehindALinkStay() throws IOException {
-        cli.directory().write(new ClusterPlan(1, cli.port()));
+        cli.directory().write(LocalClusters.plan(1, cli.port()));
         Path own = scratch.resolve("own");
         succeed("certs", "--dir", own.toString());
         Files.createSymbolicLink(cli.directory().certificates(), own);

@@ -26,6 +26,7 @@ import proglog.agent.Setting;
 import proglog.cli.TestCli;
 import proglog.cli.TestCli.Result;
 import proglog.cli.node.ClusterPlan;
+import proglog.cli.node.LocalClusters;
 import proglog.consensus.EngineKind;
 
 /// `proglog user`, without running nodes.
@@ -80,7 +81,7 @@ final class UserCommandTest {
 
     @Test
     void changesNoUserOfAStoppedLocalCluster() throws IOException {
-        cli.directory().write(new ClusterPlan(1, 9400));
+        cli.directory().write(LocalClusters.plan(1, 9400));
         assertThat(succeed("list")).contains("the local cluster is stopped");
 
         for (String words : List.of("add ann", "passwd ann", "delete ann")) {

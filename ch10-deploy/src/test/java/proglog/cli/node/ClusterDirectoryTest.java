@@ -34,9 +34,9 @@ final class ClusterDirectoryTest {
 
     @Test
     void storesThePlan() throws IOException {
-        directory.write(new ClusterPlan(2, 9400));
+        directory.write(LocalClusters.plan(2, 9400));
 
-        assertThat(directory.plan()).contains(new ClusterPlan(2, 9400));
+        assertThat(directory.plan()).contains(LocalClusters.plan(2, 9400));
         assertThat(directory.nodes())
                 .isEqualTo(
                         List.of(
@@ -47,7 +47,7 @@ final class ClusterDirectoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "nodes=3", "nodes=three\nport=8400", "nodes=3\nport=123456"})
     void rejectsADamagedPlan(String text) throws IOException {
-        directory.write(new ClusterPlan(1, 9400));
+        directory.write(LocalClusters.plan(1, 9400));
         Path file = directory.path().resolve("cluster.properties");
         Files.writeString(file, text);
 
@@ -68,8 +68,8 @@ final class ClusterDirectoryTest {
     @ParameterizedTest
     @CsvSource({"1, 1", "9, 65445", "3, 8400"})
     void acceptsOneToNineNodes(int nodes, int port) {
-        assertThat(ClusterPlan.parse(new ClusterPlan(nodes, port).text()))
-                .isEqualTo(new ClusterPlan(nodes, port));
+        assertThat(ClusterPlan.parse(LocalClusters.plan(nodes, port).text()))
+                .isEqualTo(LocalClusters.plan(nodes, port));
     }
 
     @ParameterizedTest
@@ -81,7 +81,7 @@ final class ClusterDirectoryTest {
     })
     void rejectsOtherPlans(int nodes, int port, String reason) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ClusterPlan(nodes, port))
+                .isThrownBy(() -> LocalClusters.plan(nodes, port))
                 .withMessage(reason);
     }
 }

@@ -1,4 +1,4 @@
-package proglog.cli;
+package proglog.cli.node;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,9 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
 import proglog.InMemoryLog;
-import proglog.cli.node.ClusterDirectory;
-import proglog.cli.node.ClusterProbe;
-import proglog.cli.node.LocalNode;
 import proglog.consensus.TestCertificates;
 import proglog.grpc.LogServer;
 import proglog.grpc.LogService;

@@ -48,11 +48,11 @@ final class LocalNodeTest {
         List<LocalNode> both = List.of(FIRST, SECOND);
         ClusterDirectory directory = new ClusterDirectory(CLUSTER_SCHEME);
 
-        assertThat(FIRST.yaml(directory, both, new ClusterPlan(2, 9400)).lines())
+        assertThat(FIRST.yaml(directory, both, LocalClusters.plan(2, 9400)).lines())
                 .contains("node-name: node-0", "rpc-port: 9400", "bootstrap: true")
                 .anyMatch(line -> line.contains("127.0.0.1:9411"))
                 .noneMatch(line -> line.contains("127.0.0.1:9401"));
-        assertThat(SECOND.yaml(directory, both, new ClusterPlan(2, 9400)).lines())
+        assertThat(SECOND.yaml(directory, both, LocalClusters.plan(2, 9400)).lines())
                 .contains("node-name: node-1", "admin-port: 9413", "bootstrap: false")
                 .anyMatch(line -> line.contains("127.0.0.1:9401"))
                 .noneMatch(line -> line.contains("127.0.0.1:9411"));
@@ -64,7 +64,7 @@ final class LocalNodeTest {
                         FIRST.yaml(
                                         new ClusterDirectory(CLUSTER_SCHEME),
                                         List.of(FIRST),
-                                        new ClusterPlan(1, 9400))
+                                        LocalClusters.plan(1, 9400))
                                 .lines())
                 .contains("start-join-addrs: []");
     }
@@ -104,7 +104,7 @@ final class LocalNodeTest {
     void itsSettingsNameItsPorts() {
         ClusterDirectory directory = new ClusterDirectory(CLUSTER_SCHEME);
 
-        assertThat(SECOND.yaml(directory, List.of(SECOND), new ClusterPlan(2, 9400)).lines())
+        assertThat(SECOND.yaml(directory, List.of(SECOND), LocalClusters.plan(2, 9400)).lines())
                 .contains("gossip-port: 9411", "raft-port: 9412", "kafka-port: 9415")
                 .contains("acl-model-file: '%s'".formatted(Path.of("cluster/acl/model.conf")));
         assertThat(directory.moving()).hasParentRaw(CLUSTER_SCHEME);

@@ -31,7 +31,7 @@ final class NodeSearchTest {
 
     NodeSearchTest(@TempDir Path folder) throws IOException {
         cli = TestCli.withQuickNodes(folder);
-        cli.directory().write(new ClusterPlan(1, cli.port()));
+        cli.directory().write(LocalClusters.plan(1, cli.port()));
         node = cli.directory().nodes().getFirst();
         pidFile = new PidFile(node.pidFile());
         Files.createDirectories(node.data());
@@ -147,7 +147,7 @@ final class NodeSearchTest {
     @EnabledOnOs(OS.LINUX)
     void stopsOnlyTheOtherNodesAndDeletesNothingIfTheIdInALockedFileIsNoNodes() throws IOException {
         Process process = own(LockingProcess.withPidFile(node));
-        cli.directory().write(new ClusterPlan(2, cli.port()));
+        cli.directory().write(LocalClusters.plan(2, cli.port()));
         LocalNode other = cli.directory().nodes().getLast();
         Files.createDirectories(other.data());
         Process ofOther = own(LockingProcess.withPidFile(other, "serve"));

@@ -7,7 +7,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,9 +19,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import proglog.cli.node.ClusterDirectory;
-import proglog.cli.node.ClusterPlan;
-import proglog.cli.node.LocalNode;
-import proglog.cli.node.PidFile;
+import proglog.cli.node.LocalClusters;
 import proglog.cli.terminal.CommandContext;
 import proglog.grpc.cli.Terminal;
 
@@ -114,11 +111,8 @@ final class ServerOptionsTest {
     // This process locks the first node's pid file.
     private void runningCluster() throws IOException {
         ClusterDirectory cluster = new ClusterDirectory(folder);
-        cluster.write(new ClusterPlan(2, 9400));
-        LocalNode first = cluster.nodes().getFirst();
-        Files.createDirectories(first.folder());
-        PidFile file = new PidFile(first.pidFile());
-        lock = file.lock(file.issueTicket());
+        cluster.write(LocalClusters.plan(2, 9400));
+        lock = LocalClusters.lockPidFile(cluster.nodes().getFirst());
     }
 
     private Target target(String... arguments) throws IOException {

@@ -1,18 +1,15 @@
-package proglog.cli;
+package proglog.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import proglog.cli.node.SuppliedAcl;
-import proglog.cli.terminal.CommandContext;
 import proglog.grpc.cli.Terminal;
 
 /// What a command learns from its environment.
@@ -52,21 +49,8 @@ final class CommandContextTest {
     }
 
     @Test
-    void anInstalledProgramCallsItselfByItsName() {
-        StringWriter said = new StringWriter();
-        RenamingWriter.to(new PrintWriter(said), "proglog").write("run ./proglog up!", 4, 12);
-
-        assertThat(said).hasToString("proglog up");
+    void anInstalledProgramKnowsItsName() {
         assertThat(with(Map.of("PROGLOG_PROGRAM", "proglog")).program()).contains("proglog");
-    }
-
-    @Test
-    void aUsersPathKeepsItsName() {
-        StringWriter said = new StringWriter();
-        RenamingWriter.to(new PrintWriter(said), "proglog")
-                .write("./proglog up --certs ../proglog-certs");
-
-        assertThat(said).hasToString("proglog up --certs ../proglog-certs");
     }
 
     @Test
