@@ -28,8 +28,7 @@ record AccessListFiles(Path model, Path policy) {
             PLAIN.replace("r.sub == p.sub", "regexMatch(r.sub, p.sub)")
                     .replace("r.act == p.act", "keyMatch(r.act, p.act)");
 
-    static AccessListFiles in(Path directory, String model, String... policies)
-            throws IOException {
+    static AccessListFiles in(Path directory, String model, String... policies) throws IOException {
         AccessListFiles files =
                 new AccessListFiles(
                         directory.resolve("model.conf"), directory.resolve("policy.csv"));
