@@ -19,7 +19,7 @@ final class LastEntries {
     static String of(ConsensusConfig node) throws IOException {
         List<Callable<String>> lines = new ArrayList<>();
         lines.add(() -> line("node '%s'".formatted(node.self().name()), node));
-        for (ConsensusConfig replica : new StoppedTopics(node).copies()) {
+        for (ConsensusConfig replica : new StoppedTopics(node).replicas()) {
             lines.add(
                     () -> line("its " + node.directory().relativize(replica.directory()), replica));
         }

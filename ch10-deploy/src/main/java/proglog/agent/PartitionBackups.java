@@ -142,7 +142,7 @@ record PartitionBackups(TopicServer logs, Authorizer rules) {
                             .collect(Collectors.groupingBy(LogFile::id));
         }
         List<Callable<NodeFiles.Held>> replicas = new ArrayList<>();
-        files.forEach((id, its) -> replicas.add(() -> restore(unpacked, its, node.copy(id))));
+        files.forEach((id, its) -> replicas.add(() -> restore(unpacked, its, node.replica(id))));
         var _ = FanOut.onFiles(replicas);
         DurableFiles.syncDirectory(unpacked);
         return node.afterRestore(files.keySet());

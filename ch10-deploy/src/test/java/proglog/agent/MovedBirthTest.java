@@ -91,7 +91,7 @@ final class MovedBirthTest {
     }
 
     private static ConsensusConfig replica(ConsensusConfig node) {
-        return new StoppedTopics(node).copy(1);
+        return new StoppedTopics(node).replica(1);
     }
 
     private static long lastTerm(ConsensusConfig node) throws IOException {

@@ -146,7 +146,7 @@ final class Administration extends LogsGrpc.LogsImplBase {
     }
 
     private PartitionEntry called() {
-        return call.require(node.editor().current(LogService.deadline()).getLogsMap());
+        return call.require(node.editor().current(LogService.deadline()).getPartitionsMap());
     }
 
     @Override
@@ -210,7 +210,8 @@ final class Administration extends LogsGrpc.LogsImplBase {
                                 call.name(),
                                 all ->
                                         Optional.of(
-                                                change.apply(all, call.require(all.getLogsMap()))),
+                                                change.apply(
+                                                        all, call.require(all.getPartitionsMap()))),
                                 LogService.deadline())
                         .orElseThrow());
     }

@@ -127,7 +127,7 @@ final class BackupSources implements MomentSearch.Cluster {
 
     @Override
     public Set<Long> logs() {
-        Collection<PartitionEntry> all = node.catalogue().state().getLogsMap().values();
+        Collection<PartitionEntry> all = node.catalogue().state().getPartitionsMap().values();
         all.forEach(node.catalogue().sharedIds()::requireServed);
         partitions =
                 all.stream()

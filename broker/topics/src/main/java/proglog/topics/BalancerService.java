@@ -161,7 +161,7 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
     /// The port has checked the permission on `logs/*`.
     static void requirePermission(
             CatalogueState all, CallerPermissions permissions, MethodDescriptor<?, ?> method) {
-        if (all.containsLogs(PartitionNames.GROUPS)) {
+        if (all.containsPartitions(PartitionNames.GROUPS)) {
             permissions.requireToCall(method, PartitionNames.GROUPS);
         }
     }
@@ -248,13 +248,13 @@ final class BalancerService extends BalancerGrpc.BalancerImplBase {
         partitions.stream()
                 .filter(partition ->
                         Catalogue.revision(now, partition.getName()) == partition.getRevision())
-                .forEach(partition -> after.putLogs(partition.getName(), partition));
+                .forEach(partition -> after.putPartitions(partition.getName(), partition));
         return after.build();
     }
 
     private static boolean hasBegun(Move move, CatalogueState after) {
         PartitionEntry partition =
-                after.getLogsOrDefault(move.getLog(), PartitionEntry.getDefaultInstance());
+                after.getPartitionsOrDefault(move.getLog(), PartitionEntry.getDefaultInstance());
         return Assignments.on(partition, move.getTo())
                 .filter(replica -> !replica.getIsLeaving())
                 .isPresent();

@@ -120,7 +120,7 @@ public final class ClusterAdmin {
     }
 
     void handToPreferred(PartitionEntry partition) {
-        String preferred = partition.getCopies(0).getNode();
+        String preferred = partition.getReplicas(0).getNode();
         Optional<Replica> here = routes.here(partition);
         if (here.isPresent()
                 && node.reports().replicas(partition).successors(node.name()).contains(preferred)) {

@@ -72,7 +72,7 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
     List<String> lines(OffsetsRetention retention) throws IOException {
         List<String> lines = new ArrayList<>(ofDefaultLog());
         Map<String, List<PartitionEntry>> topics = new TreeMap<>();
-        for (PartitionEntry partition : all.getLogsMap().values()) {
+        for (PartitionEntry partition : all.getPartitionsMap().values()) {
             topics.computeIfAbsent(
                             PartitionNames.topic(partition.getName()), _ -> new ArrayList<>())
                     .add(partition);
@@ -106,7 +106,8 @@ record DueData(ConsensusConfig node, CatalogueState all, AgeClock clock, long st
     private List<String> ofTopic(String topic, List<PartitionEntry> partitions) {
         CleanupPolicy policy =
                 CleanupPolicy.of(
-                        all.getLogsOrDefault(topic, partitions.getFirst()), node.segmentBytes());
+                        all.getPartitionsOrDefault(topic, partitions.getFirst()),
+                        node.segmentBytes());
         if (!policy.compacts() && policy.retainAge().equals(SegmentedLogConfig.FOREVER)) {
             return List.of();
         }

@@ -38,7 +38,7 @@ record GroupChanges(Routes routes, CallerPermissions permissions) {
         GroupReset reset =
                 GroupReset.newBuilder()
                         .setGroup(request.getGroup())
-                        .setLog(partition.get())
+                        .setPartition(partition.get())
                         .setOffset(request.getOffset())
                         .build();
         PartitionEntry groups =

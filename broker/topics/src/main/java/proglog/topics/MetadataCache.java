@@ -124,7 +124,7 @@ public final class MetadataCache {
 
     /// The partitions of all topics in `catalogue`.
     public static SortedMap<String, List<PartitionEntry>> all(CatalogueState catalogue) {
-        Map<String, PartitionEntry> partitions = catalogue.getLogsMap();
+        Map<String, PartitionEntry> partitions = catalogue.getPartitionsMap();
         SortedMap<String, List<PartitionEntry>> all = new TreeMap<>();
         partitions.keySet().stream()
                 .filter(PartitionNames::isTopic)
@@ -135,7 +135,7 @@ public final class MetadataCache {
     /// The partitions of one topic; empty if there is no such topic.
     public List<PartitionEntry> partitions(String topic) {
         return PartitionNames.isTopic(topic)
-                ? PartitionNames.partitions(topic, node.catalogue().state().getLogsMap())
+                ? PartitionNames.partitions(topic, node.catalogue().state().getPartitionsMap())
                 : List.of();
     }
 

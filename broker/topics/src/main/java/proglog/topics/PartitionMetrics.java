@@ -162,14 +162,14 @@ final class PartitionMetrics {
 
     /// Whether idle partitions lack series of their own.
     static boolean areMany(Routes routes) {
-        return routes.node().catalogue().state().getLogsCount() > MANY_PARTITIONS
+        return routes.node().catalogue().state().getPartitionsCount() > MANY_PARTITIONS
                 || routes.reconciler().replicas().size() > MANY_REPLICAS;
     }
 
     private synchronized void measure() {
         ReplicaContext node = routes.node();
         CatalogueState all = node.catalogue().state();
-        Collection<PartitionEntry> partitions = all.getLogsMap().values();
+        Collection<PartitionEntry> partitions = all.getPartitionsMap().values();
         replicas.record(
                 partitions.stream()
                         .filter(one -> Assignments.on(one, node.name()).isPresent())
@@ -205,7 +205,7 @@ final class PartitionMetrics {
     }
 
     private List<ReplicatedLog> logs(String topic, CatalogueState all) {
-        return PartitionNames.partitions(topic, all.getLogsMap()).stream()
+        return PartitionNames.partitions(topic, all.getPartitionsMap()).stream()
                 .flatMap(partition -> routes.reconciler().open(partition).stream())
                 .map(Replica::log)
                 .toList();
@@ -240,7 +240,7 @@ final class PartitionMetrics {
         NodeStatuses reports = routes.node().reports();
         var groups =
                 new LaggingGroups(
-                        all.getLogsMap(),
+                        all.getPartitionsMap(),
                         one -> reports.replicas(one).figures().setName(one.getName()).build(),
                         MAX_CONSUMERS);
         store.described().forEach(groups::add);

@@ -38,16 +38,16 @@ import proglog.topics.v1.Reseed;
 public record StoppedTopics(ConsensusConfig node) {
 
     /// The configuration of the replica of the partition `id`, with its directory.
-    public ConsensusConfig copy(long id) {
+    public ConsensusConfig replica(long id) {
         return ReplicaContext.config(node, id);
     }
 
     /// The configurations of all replicas that the node has.
-    public List<ConsensusConfig> copies() throws IOException {
+    public List<ConsensusConfig> replicas() throws IOException {
         return ReplicaFiles.ids(node.directory()).stream()
                 .filter(id -> ReplicaFiles.of(node.directory(), id).hasLog())
                 .sorted()
-                .map(this::copy)
+                .map(this::replica)
                 .toList();
     }
 

@@ -177,7 +177,7 @@ record TopicChanges(Routes routes, Optional<Combiner<Edit<TopicDraft, ?>>> calls
                 Assignments.nodes(partition).stream()
                         .filter(name -> routes.node().reports().of(name).isEmpty())
                         .toList();
-        if (2 * absent.size() > partition.getCopiesCount()) {
+        if (2 * absent.size() > partition.getReplicasCount()) {
             logger.warn(
                     "partition '{}' is deleted, but most of its replicas are on {}, which do not"
                             + " respond. If those nodes are only partitioned away, they"

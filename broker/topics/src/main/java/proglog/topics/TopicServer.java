@@ -300,7 +300,7 @@ public final class TopicServer implements AutoCloseable {
     /// All partitions, sorted by name. Fails without a majority of the nodes.
     public List<LogInfo> list(Deadline deadline) {
         ReplicaContext node = routes().node();
-        var all = node.editor().current(deadline).getLogsMap();
+        var all = node.editor().current(deadline).getPartitionsMap();
         return all.isEmpty() ? List.of() : node.listing().of(all, Descriptions.ask(node.reports()));
     }
 
@@ -331,7 +331,8 @@ public final class TopicServer implements AutoCloseable {
         return catalogue
                 .find(name)
                 .or(() ->
-                        Optional.ofNullable(node.editor().current(deadline).getLogsMap().get(name)))
+                        Optional.ofNullable(
+                                node.editor().current(deadline).getPartitionsMap().get(name)))
                 .map(partition -> to(partition, values.group(partition)));
     }
 

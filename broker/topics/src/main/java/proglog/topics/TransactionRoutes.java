@@ -92,7 +92,10 @@ final class TransactionRoutes extends TransactionCallsGrpc.TransactionCallsImplB
     /// Asks the coordinator about `open`. If its partition is gone, no transaction can commit.
     Marker resolve(Marker open, Deadline deadline) {
         if (groups().isEmpty()
-                && !routes.node().editor().current(deadline).containsLogs(PartitionNames.GROUPS)) {
+                && !routes.node()
+                        .editor()
+                        .current(deadline)
+                        .containsPartitions(PartitionNames.GROUPS)) {
             return open.toBuilder().setKind(Marker.Kind.KIND_ABORT).build();
         }
         Optional<TransactionCoordinator> here = led();

@@ -112,7 +112,7 @@ record WarningMetrics(Routes routes, NodeWatch watch, Parts parts) {
         ReplicaContext node = routes.node();
         Map<String, Integer> byNode = new HashMap<>(Map.of(node.name(), 0));
         if (routes.reconciler().isCurrent()) {
-            for (PartitionEntry partition : node.catalogue().state().getLogsMap().values()) {
+            for (PartitionEntry partition : node.catalogue().state().getPartitionsMap().values()) {
                 node.reports()
                         .risks(partition)
                         .absent()

@@ -36,7 +36,7 @@ final class BalancerServiceTest {
                 new CallerPermissions(Permissions.of(new OnlyTopics(), new Subject("mover")));
         CatalogueState all =
                 CatalogueState.newBuilder()
-                        .putLogs(PartitionNames.GROUPS, PartitionEntry.getDefaultInstance())
+                        .putPartitions(PartitionNames.GROUPS, PartitionEntry.getDefaultInstance())
                         .build();
         var method = BalancerGrpc.getRebalanceMethod();
         try (LoggedLines audit = LoggedLines.of("proglog.audit")) {

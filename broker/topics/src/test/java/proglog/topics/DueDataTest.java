@@ -21,8 +21,8 @@ final class DueDataTest {
 
     private void add(String name, long retainMillis) {
         PartitionEntry.Builder partition =
-                PartitionEntry.newBuilder().setName(name).setId(all.getLogsCount());
-        all.putLogs(name, partition.setRetainMillis(retainMillis).build());
+                PartitionEntry.newBuilder().setName(name).setId(all.getPartitionsCount());
+        all.putPartitions(name, partition.setRetainMillis(retainMillis).build());
     }
 
     @Test

@@ -21,7 +21,7 @@ final class PartitionActivityTest {
     private static final PartitionEntry PARTITION =
             PartitionEntry.newBuilder()
                     .setName("orders")
-                    .addCopies(
+                    .addReplicas(
                             ReplicaEntry.newBuilder()
                                     .setNode("a")
                                     .setPhase(ReplicaEntry.Phase.PHASE_VOTER))
@@ -33,7 +33,7 @@ final class PartitionActivityTest {
     private PartitionActivity.Health health(boolean isOpen, List<?> cluster) {
         NodeReport report =
                 NodeReport.newBuilder()
-                        .putCopies(
+                        .putReplicas(
                                 Assignments.group(PARTITION),
                                 ReplicaReport.newBuilder().setIsOpen(isOpen).build())
                         .build();

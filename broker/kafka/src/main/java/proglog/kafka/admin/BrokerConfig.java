@@ -162,7 +162,7 @@ record BrokerConfig(
         PartitionEntry.Builder partition = configs.usual().toBuilder();
         Stream.generate(ReplicaEntry::getDefaultInstance)
                 .limit(replicas)
-                .forEach(partition::addCopies);
+                .forEach(partition::addReplicas);
         return configs.settings(partition.build()).stream()
                 .filter(BrokerConfig::hasDefaultOf)
                 .map(one ->

@@ -40,7 +40,7 @@ record BrokerLists(Brokers brokers) {
         List<String> known =
                 Stream.concat(
                                 brokers.nodes().stream().map(MetadataCache.Broker::name),
-                                partition.getCopiesList().stream().map(ReplicaEntry::getNode))
+                                partition.getReplicasList().stream().map(ReplicaEntry::getNode))
                         .distinct()
                         .toList();
         return ids.stream().map(id -> node(id, known)).toList();

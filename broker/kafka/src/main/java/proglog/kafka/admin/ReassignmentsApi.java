@@ -88,7 +88,7 @@ record ReassignmentsApi(MetadataCache metadata, LocalReplicas replicas, ClusterA
         List<String> nodes =
                 new BrokerLists(Brokers.of(metadata)).nodes(wanted.replicas(), partition);
         long present =
-                partition.getCopiesList().stream().filter(one -> !one.getIsLeaving()).count();
+                partition.getReplicasList().stream().filter(one -> !one.getIsLeaving()).count();
         if (!mayResize && nodes.size() != present) {
             throw Errors.INVALID_REPLICATION_FACTOR.exception(
                     "the replication factor would change from %s to %s"
@@ -129,7 +129,7 @@ record ReassignmentsApi(MetadataCache metadata, LocalReplicas replicas, ClusterA
         if (!own.toString().equals(directory)) {
             throw Errors.LOG_DIR_NOT_FOUND.exception("this node's only log directory is " + own);
         }
-        if (partition.getCopiesList().stream()
+        if (partition.getReplicasList().stream()
                 .noneMatch(one -> one.getNode().equals(metadata.self()))) {
             throw Errors.REPLICA_NOT_AVAILABLE.exception(); // which the tool retries
         }

@@ -139,7 +139,7 @@ record ReplicasApi(MetadataCache metadata, ClusterAdmin admin) {
     }
 
     private static String preferred(PartitionEntry partition) {
-        return partition.getCopies(0).getNode();
+        return partition.getReplicas(0).getNode();
     }
 
     private boolean hasPreferredLeader(PartitionEntry partition) {
@@ -185,7 +185,7 @@ record ReplicasApi(MetadataCache metadata, ClusterAdmin admin) {
     static Optional<OngoingPartitionReassignment> reassignment(
             PartitionEntry partition, Brokers brokers) {
         var move = new OngoingPartitionReassignment();
-        for (ReplicaEntry replica : partition.getCopiesList()) {
+        for (ReplicaEntry replica : partition.getReplicasList()) {
             int broker = brokers.id(replica.getNode());
             move.replicas().add(broker);
             if (replica.getIsLeaving()) {

@@ -112,7 +112,7 @@ record TopicView(MetadataCache metadata, Caller caller, boolean isCurrent, boole
 
     private MetadataResponsePartition describe(PartitionEntry partition, Brokers brokers) {
         List<String> replicas =
-                partition.getCopiesList().stream().map(ReplicaEntry::getNode).toList();
+                partition.getReplicasList().stream().map(ReplicaEntry::getNode).toList();
         MetadataResponsePartition result =
                 new MetadataResponsePartition()
                         .setReplicaNodes(replicas.stream().map(brokers::id).toList())

@@ -76,7 +76,7 @@ public final class GroupExpiry {
     // So that an operator can commit them again.
     private static String offsets(Group group, CatalogueState all) {
         String offsets =
-                all.getLogsMap().values().stream()
+                all.getPartitionsMap().values().stream()
                         .filter(partition -> group.containsCommits(partition.getId()))
                         .sorted(Comparator.comparing(PartitionEntry::getName))
                         .limit(SHOWN_OFFSETS)

@@ -58,7 +58,7 @@ record GroupSweep(Coordinator coordinator, GroupSource source) {
         CatalogueState all = source.catalogue().get();
         OffsetsRetention retention = source.retention().get();
         Map<Long, String> topics =
-                all.getLogsMap().values().stream()
+                all.getPartitionsMap().values().stream()
                         .collect(
                                 Collectors.toMap(
                                         PartitionEntry::getId,

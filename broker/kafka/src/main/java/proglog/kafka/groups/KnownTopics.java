@@ -54,7 +54,7 @@ final class KnownTopics {
         TopicLayout view = TopicLayout.of(MetadataCache.all(latest));
         topics = view.equals(topics) ? topics : view;
         List<PartitionEntry> recovered =
-                latest.getLogsMap().values().stream()
+                latest.getPartitionsMap().values().stream()
                         .filter(partition -> History.of(partition).epoch() > 0)
                         .toList();
         Map<Long, Integer> before = epochs;

@@ -30,7 +30,7 @@ record MinInSync(MetadataCache metadata, PartitionEntry partition, Partition rep
     /// Whether a majority is not enough. As in Kafka, the setting counts as at most the number of
     /// replicas.
     boolean exceedsMajority() {
-        return partition.getCopiesCount() >= REPLICAS
+        return partition.getReplicasCount() >= REPLICAS
                 && replica.setting("min.insync.replicas") >= REPLICAS;
     }
 
@@ -78,7 +78,7 @@ record MinInSync(MetadataCache metadata, PartitionEntry partition, Partition rep
     private boolean areAllUp() {
         List<String> up =
                 metadata.brokers().stream().filter(Broker::isUp).map(Broker::name).toList();
-        return partition.getCopiesList().stream()
+        return partition.getReplicasList().stream()
                 .allMatch(replica -> up.contains(replica.getNode()));
     }
 

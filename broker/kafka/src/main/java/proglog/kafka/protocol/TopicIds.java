@@ -85,7 +85,7 @@ public final class TopicIds {
         CatalogueState now = metadata.catalogue();
         if (now != indexed) {
             Map<Uuid, String> index = new HashMap<>();
-            now.getLogsMap().values().stream()
+            now.getPartitionsMap().values().stream()
                     .filter(partition -> PartitionNames.isTopic(partition.getName()))
                     .forEach(first -> index.put(of(first), first.getName()));
             names = index;

@@ -17,16 +17,16 @@ final class ReplicasApiTest {
         Brokers brokers =
                 new Brokers(List.of(), name -> Integer.parseInt(name.substring("node-".length())));
         PartitionEntry.Builder partition = PartitionEntry.newBuilder();
-        partition.addCopiesBuilder().setNode("node-1").setPhase(Phase.PHASE_FOUNDER);
+        partition.addReplicasBuilder().setNode("node-1").setPhase(Phase.PHASE_FOUNDER);
         assertThat(ReplicasApi.reassignment(partition.build(), brokers)).isEmpty();
 
-        partition.addCopiesBuilder().setNode("node-2").setPhase(phase);
+        partition.addReplicasBuilder().setNode("node-2").setPhase(phase);
         assertThat(ReplicasApi.reassignment(partition.build(), brokers))
                 .as("a replica that is rebuilt")
                 .isEmpty();
 
         partition
-                .addCopiesBuilder()
+                .addReplicasBuilder()
                 .setNode("node-3")
                 .setPhase(Phase.PHASE_VOTER)
                 .setIsLeaving(true);

@@ -45,7 +45,7 @@ final class CoordinatorTest {
 
     private final ScriptedGroups log = new ScriptedGroups();
     private final CatalogueState.Builder catalogue =
-            CatalogueState.newBuilder().putLogs("orders", ORDERS);
+            CatalogueState.newBuilder().putPartitions("orders", ORDERS);
     private Runnable onRefresh = () -> {};
     private OffsetsRetention retention = new OffsetsRetention(Duration.ofDays(7));
     private final Coordinator coordinator =
@@ -260,15 +260,15 @@ final class CoordinatorTest {
     @Test
     void rebalancesOnlyForTheRecoveryOfAPartitionThatTheGroupReads() {
         var recovered = ORDERS.toBuilder().addRecoveries(Recovery.newBuilder().setEpoch(9)).build();
-        catalogue.putLogs("other", recovered.toBuilder().setName("other").setId(8).build());
+        catalogue.putPartitions("other", recovered.toBuilder().setName("other").setId(8).build());
         assertThat(group().state()).isEqualTo(ConsumerGroup.State.STABLE);
 
-        catalogue.putLogs("orders", recovered);
+        catalogue.putPartitions("orders", recovered);
         assertThat(group().state()).isEqualTo(ConsumerGroup.State.PREPARING);
 
         var _ = join("a", "a.1", "orders", 9);
         var _ = join("b", "b.1", "orders", 9);
-        catalogue.removeLogs("other");
+        catalogue.removePartitions("other");
         assertThat(group().state()).isEqualTo(ConsumerGroup.State.COMPLETING);
     }
 
@@ -309,7 +309,7 @@ final class CoordinatorTest {
         coordinator.sweep();
         assertThat(stored("yearly").getCommitsMap()).containsOnlyKeys(7L);
 
-        catalogue.clearLogs();
+        catalogue.clearPartitions();
         coordinator.sweep();
         coordinator.sweep();
         assertThat(log.store().groups()).containsOnlyKeys(GROUP);
@@ -317,8 +317,10 @@ final class CoordinatorTest {
 
     @Test
     void aRunningGroupLosesOnlyTheOldOffsetsOfTopicsToWhichItDoesNotSubscribe() {
-        catalogue.putLogs("former", PartitionEntry.newBuilder().setName("former").setId(8).build());
-        catalogue.putLogs("recent", PartitionEntry.newBuilder().setName("recent").setId(9).build());
+        catalogue.putPartitions(
+                "former", PartitionEntry.newBuilder().setName("former").setId(8).build());
+        catalogue.putPartitions(
+                "recent", PartitionEntry.newBuilder().setName("recent").setId(9).build());
         storeCommit(GROUP, 7, 1);
         storeCommit(GROUP, 8, 1);
         storeCommit(GROUP, 9, System.currentTimeMillis());

@@ -49,7 +49,7 @@ final class EpochGroupsTest {
                             Optional.empty()));
 
     EpochGroupsTest() {
-        ORDERS.forEach(partition -> catalogue.putLogs(partition.getName(), partition));
+        ORDERS.forEach(partition -> catalogue.putPartitions(partition.getName(), partition));
     }
 
     private ConsumerGroupHeartbeatResponseData send(ConsumerGroupHeartbeatRequestData asked) {
@@ -189,7 +189,7 @@ final class EpochGroupsTest {
     @Test
     void aCommitRefersToTheLogEpochInWhichTheMemberGotThePartition() {
         var _ = send(join("ann", "orders"));
-        catalogue.putLogs(
+        catalogue.putPartitions(
                 "orders",
                 ORDERS.getFirst().toBuilder()
                         .addRecoveries(Recovery.newBuilder().setEpoch(9))

@@ -23,7 +23,7 @@ final class GroupEvictionTest {
     private static final String BULK = "m".repeat(512 << 10);
     private static final CatalogueState ALL =
             CatalogueState.newBuilder()
-                    .putLogs(
+                    .putPartitions(
                             "orders",
                             PartitionEntry.newBuilder().setName("orders").setId(7).build())
                     .build();

@@ -57,7 +57,7 @@ final class MigrationTest {
                             Optional.empty()));
 
     MigrationTest() {
-        ORDERS.forEach(partition -> catalogue.putLogs(partition.getName(), partition));
+        ORDERS.forEach(partition -> catalogue.putPartitions(partition.getName(), partition));
         storeClassic(subscription(), new Assignment(partitions(0, 1)));
     }
 
@@ -349,7 +349,7 @@ final class MigrationTest {
     @Test
     void aClassicMemberReturnsToItsOffsetsAfterARecovery() {
         Set<PartitionKey> none = assigned(send(join("new", "orders")));
-        catalogue.putLogs(
+        catalogue.putPartitions(
                 "orders",
                 ORDERS.getFirst().toBuilder()
                         .addRecoveries(Recovery.newBuilder().setEpoch(9))

@@ -116,7 +116,8 @@ public final class StoredAccess {
     }
 
     private Stream<String> topics() {
-        return catalogue.state().getLogsMap().keySet().stream().filter(PartitionNames::isTopic);
+        return catalogue.state().getPartitionsMap().keySet().stream()
+                .filter(PartitionNames::isTopic);
     }
 
     /// Says where the users and the secret of the node's users file are.

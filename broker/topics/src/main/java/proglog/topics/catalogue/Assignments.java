@@ -29,7 +29,7 @@ public final class Assignments {
 
     /// The new `partition`, born with its preferred leader.
     public static PartitionEntry born(PartitionEntry partition) {
-        return partition.toBuilder().setFirstLeader(partition.getCopies(0).getNode()).build();
+        return partition.toBuilder().setFirstLeader(partition.getReplicas(0).getNode()).build();
     }
 
     /// The id of the partition whose Raft group is `group`.
@@ -38,14 +38,14 @@ public final class Assignments {
     }
 
     public static Optional<ReplicaEntry> on(PartitionEntry partition, String node) {
-        return partition.getCopiesList().stream()
+        return partition.getReplicasList().stream()
                 .filter(replica -> replica.getNode().equals(node))
                 .findAny();
     }
 
     /// The replicas of `partition` that are not leaving, the preferred leader first.
     public static List<ReplicaEntry> staying(PartitionEntry partition) {
-        return partition.getCopiesList().stream()
+        return partition.getReplicasList().stream()
                 .filter(replica -> !replica.getIsLeaving())
                 .toList();
     }
@@ -57,7 +57,7 @@ public final class Assignments {
 
     /// The nodes of all replicas.
     public static List<String> nodes(PartitionEntry partition) {
-        return partition.getCopiesList().stream().map(ReplicaEntry::getNode).toList();
+        return partition.getReplicasList().stream().map(ReplicaEntry::getNode).toList();
     }
 
     /// Whether the replica has all that a voter should have, unless it lags.
@@ -67,7 +67,7 @@ public final class Assignments {
 
     /// The nodes whose replica of `partition` [#votes].
     public static List<String> voters(PartitionEntry partition) {
-        return partition.getCopiesList().stream()
+        return partition.getReplicasList().stream()
                 .filter(Assignments::votes)
                 .map(ReplicaEntry::getNode)
                 .toList();
@@ -82,7 +82,7 @@ public final class Assignments {
     public static PartitionEntry with(
             PartitionEntry partition, String node, Consumer<ReplicaEntry.Builder> change) {
         PartitionEntry.Builder changed = partition.toBuilder();
-        changed.getCopiesBuilderList().stream()
+        changed.getReplicasBuilderList().stream()
                 .filter(replica -> replica.getNode().equals(node))
                 .forEach(change);
         return changed.build();
@@ -90,9 +90,9 @@ public final class Assignments {
 
     /// `partition` with its replica on `node` as the preferred leader, if it has one there.
     public static PartitionEntry preferring(PartitionEntry partition, String node) {
-        List<ReplicaEntry> replicas = new ArrayList<>(partition.getCopiesList());
+        List<ReplicaEntry> replicas = new ArrayList<>(partition.getReplicasList());
         replicas.sort(Comparator.comparing(replica -> !replica.getNode().equals(node)));
-        return partition.toBuilder().clearCopies().addAllCopies(replicas).build();
+        return partition.toBuilder().clearReplicas().addAllReplicas(replicas).build();
     }
 
     /// `partition` in which `seen` has moved on to `phase`, unless that replica has changed
@@ -121,9 +121,9 @@ public final class Assignments {
     /// `partition` without the replica on `node`, if that replica is leaving.
     public static PartitionEntry without(PartitionEntry partition, String node) {
         return partition.toBuilder()
-                .clearCopies()
-                .addAllCopies(
-                        partition.getCopiesList().stream()
+                .clearReplicas()
+                .addAllReplicas(
+                        partition.getReplicasList().stream()
                                 .filter(replica ->
                                         !replica.getNode().equals(node) || !replica.getIsLeaving())
                                 .toList())

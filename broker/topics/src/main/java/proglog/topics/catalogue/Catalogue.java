@@ -66,7 +66,7 @@ public final class Catalogue {
     }
 
     public Optional<PartitionEntry> find(String name) {
-        return Optional.ofNullable(state.getLogsMap().get(name));
+        return Optional.ofNullable(state.getPartitionsMap().get(name));
     }
 
     /// The present state of `partition`; empty if it is deleted.
@@ -107,7 +107,7 @@ public final class Catalogue {
                     .build();
         }
         if (change.hasReseed()) {
-            before.getLogsMap()
+            before.getPartitionsMap()
                     .values()
                     .forEach(partition -> reseed(after, partition, change.getReseed(), index));
             if (before.hasRegistry()) {
@@ -140,10 +140,10 @@ public final class Catalogue {
             if (allocates && partition.getRevision() == 0) {
                 stored.setId(PartitionIds.allocate(after, partition.getId()));
             }
-            after.putLogs(partition.getName(), stored.build());
+            after.putPartitions(partition.getName(), stored.build());
             after.setFormat(Math.max(after.getFormat(), new TopicSettings(partition).format()));
         }
-        change.getDeleteList().forEach(partition -> after.removeLogs(partition.getName()));
+        change.getDeleteList().forEach(partition -> after.removePartitions(partition.getName()));
         return after.build();
     }
 
@@ -162,15 +162,15 @@ public final class Catalogue {
 
     /// The revision of the partition `name`; 0 if there is no such partition.
     public static long revision(CatalogueState all, String name) {
-        return all.getLogsOrDefault(name, PartitionEntry.getDefaultInstance()).getRevision();
+        return all.getPartitionsOrDefault(name, PartitionEntry.getDefaultInstance()).getRevision();
     }
 
     private static void reseed(
             CatalogueState.Builder all, PartitionEntry partition, Reseed seed, long index) {
         if (seed.getKeepsOnly() && !seed.getIdsList().contains(partition.getId())) {
-            all.removeLogs(partition.getName());
+            all.removePartitions(partition.getName());
         } else {
-            all.putLogs(
+            all.putPartitions(
                     partition.getName(),
                     seeded(partition, seed.getNode()).toBuilder().setRevision(index).build());
         }
@@ -182,8 +182,8 @@ public final class Catalogue {
                 .setGeneration(partition.getGeneration() + 1)
                 .clearFounders()
                 .clearFirstLeader()
-                .clearCopies()
-                .addCopies(
+                .clearReplicas()
+                .addReplicas(
                         ReplicaEntry.newBuilder()
                                 .setNode(node)
                                 .setPhase(ReplicaEntry.Phase.PHASE_SEED))
@@ -209,7 +209,7 @@ public final class Catalogue {
     // Only a creation or a deletion changes which ids are shared.
     private void show(CatalogueState next) {
         if (next.getPlacement() != state.getPlacement()
-                || next.getLogsCount() != state.getLogsCount()) {
+                || next.getPartitionsCount() != state.getPartitionsCount()) {
             shared = SharedIds.of(next);
         }
         state = next;
@@ -217,7 +217,7 @@ public final class Catalogue {
 
     // The index of the last change. A deletion leaves no revision, but it moves the placement.
     private static long version(CatalogueState all) {
-        return all.getLogsMap().values().stream()
+        return all.getPartitionsMap().values().stream()
                 .mapToLong(PartitionEntry::getRevision)
                 .reduce(Math.max(all.getPlacement(), all.getRegistry().getRevision()), Math::max);
     }

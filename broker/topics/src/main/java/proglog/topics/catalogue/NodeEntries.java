@@ -16,7 +16,9 @@ public final class NodeEntries {
     /// The names of the nodes that have a replica.
     public static Set<String> holders(CatalogueState all) {
         Set<String> names = new TreeSet<>();
-        all.getLogsMap().values().forEach(partition -> names.addAll(Assignments.nodes(partition)));
+        all.getPartitionsMap()
+                .values()
+                .forEach(partition -> names.addAll(Assignments.nodes(partition)));
         return names;
     }
 

@@ -22,7 +22,7 @@ public record SharedIds(Map<Long, SortedSet<String>> names, Set<Long> former) {
     public static SharedIds of(CatalogueState all) {
         Map<Long, String> first = new HashMap<>();
         Map<Long, SortedSet<String>> names = new HashMap<>();
-        for (PartitionEntry partition : all.getLogsMap().values()) {
+        for (PartitionEntry partition : all.getPartitionsMap().values()) {
             String other = first.putIfAbsent(partition.getId(), partition.getName());
             if (other != null) {
                 names.computeIfAbsent(partition.getId(), _ -> new TreeSet<>())

@@ -104,7 +104,7 @@ public record TopicSettings(PartitionEntry partition) {
                         "segment.bytes",
                         String.valueOf(segmentBytes),
                         "min.insync.replicas",
-                        partition.getCopiesCount() == 1 ? "1" : "2");
+                        partition.getReplicasCount() == 1 ? "1" : "2");
         return Stream.concat(
                         SettingRule.ALL.stream(),
                         SettingRule.REMOVED.stream()

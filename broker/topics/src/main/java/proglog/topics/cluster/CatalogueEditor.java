@@ -125,9 +125,10 @@ public record CatalogueEditor(
         UnaryOperator<CatalogueState> whole =
                 all ->
                         wanted.apply(all)
-                                .map(partition -> all.toBuilder().putLogs(name, partition).build())
+                                .map(partition ->
+                                        all.toBuilder().putPartitions(name, partition).build())
                                 .orElse(all);
-        return Optional.ofNullable(edit(name, whole, false, ofCaller).getLogsMap().get(name));
+        return Optional.ofNullable(edit(name, whole, false, ofCaller).getPartitionsMap().get(name));
     }
 
     /// Edits any partitions of `topic`. No other such change comes between the catalogue that
@@ -261,17 +262,17 @@ public record CatalogueEditor(
     private static Change change(CatalogueState before, CatalogueState after, boolean isOfTopic) {
         Change.Builder change = Change.newBuilder();
         boolean addsReplica = false;
-        for (PartitionEntry partition : after.getLogsMap().values()) {
+        for (PartitionEntry partition : after.getPartitionsMap().values()) {
             PartitionEntry was =
-                    before.getLogsOrDefault(
+                    before.getPartitionsOrDefault(
                             partition.getName(), PartitionEntry.getDefaultInstance());
             if (!partition.equals(was)) {
                 change.addPut(partition);
-                addsReplica |= partition.getCopiesCount() > was.getCopiesCount();
+                addsReplica |= partition.getReplicasCount() > was.getReplicasCount();
             }
         }
-        before.getLogsMap().values().stream()
-                .filter(partition -> !after.containsLogs(partition.getName()))
+        before.getPartitionsMap().values().stream()
+                .filter(partition -> !after.containsPartitions(partition.getName()))
                 .forEach(change::addDelete);
         return (addsReplica || isOfTopic ? change.setPlacement(before.getPlacement()) : change)
                 .build();

@@ -80,7 +80,7 @@ public record Descriptions(Map<String, NodeStatuses.Response> responses, Predica
             info.setRecoveredEnd(recovery.getEnd());
         }
         for (ReplicaEntry replica :
-                partition.getCopiesList().stream()
+                partition.getReplicasList().stream()
                         .sorted(Comparator.comparing(ReplicaEntry::getNode))
                         .toList()) {
             info.addCopiesBuilder()

@@ -50,7 +50,7 @@ public record Differences(NavigableMap<String, NodeReport> reports) {
     }
 
     private long withReplicas(List<String> nodes) {
-        return nodes.stream().map(reports::get).filter(one -> one.getCopiesCount() > 0).count();
+        return nodes.stream().map(reports::get).filter(one -> one.getReplicasCount() > 0).count();
     }
 
     private long firstStart(List<String> nodes) {

@@ -335,7 +335,7 @@ public final class NodeStatuses {
 
     /// The last report about its replica of `partition`; empty also if that is not open.
     public Optional<ReplicaReport> open(PartitionEntry partition, String node) {
-        return of(node).map(report -> report.getCopiesMap().get(Assignments.group(partition)))
+        return of(node).map(report -> report.getReplicasMap().get(Assignments.group(partition)))
                 .filter(ReplicaReport::getIsOpen);
     }
 

@@ -46,9 +46,9 @@ public record PartitionEdit(String name, String group, UnaryOperator<PartitionEn
         CatalogueState.Builder after = all.toBuilder();
         for (PartitionEdit edit : edits) {
             PartitionEntry now =
-                    after.getLogsOrDefault(edit.name, PartitionEntry.getDefaultInstance());
+                    after.getPartitionsOrDefault(edit.name, PartitionEntry.getDefaultInstance());
             if (Assignments.group(now).equals(edit.group)) {
-                after.putLogs(edit.name, edit.change.apply(now));
+                after.putPartitions(edit.name, edit.change.apply(now));
             }
         }
         return after.build();

@@ -39,16 +39,16 @@ public record ReplicaSet(
     /// What `node` says about its replica; nothing is set if it says nothing.
     public ReplicaReport report(String node) {
         return reports.apply(node)
-                .map(said -> said.getCopiesOrDefault(group, ReplicaReport.getDefaultInstance()))
+                .map(said -> said.getReplicasOrDefault(group, ReplicaReport.getDefaultInstance()))
                 .orElse(ReplicaReport.getDefaultInstance());
     }
 
     private Stream<ReplicaEntry> voters() {
-        return partition.getCopiesList().stream().filter(Assignments::votes);
+        return partition.getReplicasList().stream().filter(Assignments::votes);
     }
 
     private Stream<ReplicaReport> all() {
-        return partition.getCopiesList().stream().map(replica -> report(replica.getNode()));
+        return partition.getReplicasList().stream().map(replica -> report(replica.getNode()));
     }
 
     /// All that a judgement of these replicas depends on, besides [Risks#basis]. It is equal for as
@@ -63,7 +63,7 @@ public record ReplicaSet(
 
     /// The node that says it leads, in the highest term.
     public Optional<PartitionLeader> leader() {
-        return partition.getCopiesList().stream()
+        return partition.getReplicasList().stream()
                 .map(ReplicaEntry::getNode)
                 .flatMap(node ->
                         Stream.of(report(node))
@@ -156,7 +156,7 @@ public record ReplicaSet(
     /// Whether the preferred leader could lead, and the nodes have time for that. While one of them
     /// recovers its replicas, transfers of leadership would only delay it.
     public boolean isPreferredLeaderSettled() {
-        return isFit(partition.getCopies(0).getNode())
+        return isFit(partition.getReplicas(0).getNode())
                 && Assignments.nodes(partition).stream()
                         .flatMap(node -> reports.apply(node).stream())
                         .noneMatch(NodeReport::getIsOpening);
@@ -214,7 +214,7 @@ public record ReplicaSet(
     }
 
     private Stream<String> electors() {
-        return partition.getCopiesList().stream()
+        return partition.getReplicasList().stream()
                 .filter(one -> Assignments.votes(one) || one.getPhase() == Phase.PHASE_SEED)
                 .map(ReplicaEntry::getNode);
     }

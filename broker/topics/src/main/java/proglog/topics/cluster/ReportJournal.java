@@ -58,7 +58,7 @@ public final class ReportJournal {
             if (entry.getValue().version() <= since) {
                 break;
             }
-            report.putCopies(entry.getKey(), entry.getValue().report());
+            report.putReplicas(entry.getKey(), entry.getValue().report());
         }
         if (isPartial) {
             removed.reversed().entrySet().stream()

@@ -41,13 +41,13 @@ final class ReportView {
             return Optional.empty();
         }
         NodeReport others =
-                response.toBuilder().clearCopies().clearRemoved().clearIsPartial().build();
+                response.toBuilder().clearReplicas().clearRemoved().clearIsPartial().build();
         if (isSameProcess && (response.getVersion() < whole.getVersion() || others.equals(rest))) {
             return Optional.of(new Update(whole, Set.of()));
         }
-        Map<String, ReplicaReport> before = whole.getCopiesMap();
+        Map<String, ReplicaReport> before = whole.getReplicasMap();
         Set<String> changed = new HashSet<>(response.getRemovedList());
-        response.getCopiesMap()
+        response.getReplicasMap()
                 .forEach((group, replica) -> {
                     if (!replica.equals(before.get(group))) {
                         changed.add(group);
@@ -55,14 +55,14 @@ final class ReportView {
                 });
         NodeReport.Builder merged = others.toBuilder();
         if (response.getIsPartial()) {
-            merged.putAllCopies(before);
-            response.getRemovedList().forEach(merged::removeCopies);
+            merged.putAllReplicas(before);
+            response.getRemovedList().forEach(merged::removeReplicas);
         } else {
             before.keySet().stream()
-                    .filter(group -> !response.containsCopies(group))
+                    .filter(group -> !response.containsReplicas(group))
                     .forEach(changed::add);
         }
-        whole = merged.putAllCopies(response.getCopiesMap()).build();
+        whole = merged.putAllReplicas(response.getReplicasMap()).build();
         rest = others;
         return Optional.of(new Update(whole, changed));
     }

@@ -242,7 +242,7 @@ public record Risks(ReplicaSet replicas, Collection<String> nodes, Map<String, S
     }
 
     private List<String> holders(Predicate<ReplicaEntry> which) {
-        return replicas.partition().getCopiesList().stream()
+        return replicas.partition().getReplicasList().stream()
                 .filter(which)
                 .map(ReplicaEntry::getNode)
                 .sorted()

@@ -64,7 +64,7 @@ record FilePlan(
     // Without this voter, the other one has no majority to admit it again.
     private boolean isIndispensable(PartitionEntry desired) {
         return Assignments.votes(own.orElseThrow())
-                && desired.getCopiesCount() < Assignments.REPLICATION_FACTOR;
+                && desired.getReplicasCount() < Assignments.REPLICATION_FACTOR;
     }
 
     private Optional<Work> advance(ReplicaEntry replica) {
@@ -112,7 +112,7 @@ record FilePlan(
                                 ? Optional.of("the engine has found corruption")
                                 : corruption;
         if (reason.isEmpty()) {
-            return new Step.Open(desired, replica, desired.getCopiesCount() > 1);
+            return new Step.Open(desired, replica, desired.getReplicasCount() > 1);
         }
         boolean isLast = files.hasConflictNote() && files.hasLog();
         return new Step.OnFiles(

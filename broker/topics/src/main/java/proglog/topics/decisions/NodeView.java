@@ -39,8 +39,8 @@ final class NodeView {
     /// Indexes the partitions of [#catalogue]. Returns the ids whose entry has changed or is gone.
     SortedSet<Long> index() {
         // A partition that a half-built index lacks would count as deleted.
-        Map<Long, PartitionEntry> next = HashMap.newHashMap(catalogue.getLogsCount());
-        for (PartitionEntry partition : catalogue.getLogsMap().values()) {
+        Map<Long, PartitionEntry> next = HashMap.newHashMap(catalogue.getPartitionsCount());
+        for (PartitionEntry partition : catalogue.getPartitionsMap().values()) {
             next.merge(partition.getId(), partition, (one, twin) -> isHere(one) ? one : twin);
         }
         Map<Long, PartitionEntry> before = byId;

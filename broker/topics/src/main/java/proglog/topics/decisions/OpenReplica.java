@@ -250,7 +250,7 @@ final class OpenReplica {
     }
 
     private Optional<Work> returnLeadership(boolean leads) {
-        String preferred = replicas.partition().getCopies(0).getNode();
+        String preferred = replicas.partition().getReplicas(0).getNode();
         boolean isInterim = leads && !preferred.equals(view.self);
         boolean mayReturn = isInterim && replicas.isPreferredLeaderSettled();
         node.agenda().setInterimLeader(id, isInterim && !mayReturn);

@@ -41,7 +41,7 @@ public enum Urgency {
     Urgency among(ReplicaSet replicas) {
         PartitionEntry partition = replicas.partition();
         Urgency urgency = partition.getName().equals(PartitionNames.GROUPS) ? IN_USE : this;
-        for (ReplicaEntry replica : partition.getCopiesList()) {
+        for (ReplicaEntry replica : partition.getReplicasList()) {
             urgency = urgency.atLeast(of(replicas.report(replica.getNode()).getUrgency()));
         }
         return urgency;

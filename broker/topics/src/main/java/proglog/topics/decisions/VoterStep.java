@@ -60,7 +60,7 @@ public sealed interface VoterStep {
             ReplicaSet replicas,
             List<ClusterNode> voters,
             Function<String, Optional<ClusterNode>> nodes) {
-        List<ReplicaEntry> all = replicas.partition().getCopiesList();
+        List<ReplicaEntry> all = replicas.partition().getReplicasList();
         List<ReplicaEntry> staying = all.stream().filter(one -> !one.getIsLeaving()).toList();
         Optional<ReplicaEntry> withdrawn = all.stream().filter(Assignments::isWithdrawn).findAny();
         if (withdrawn.isPresent()) {
@@ -96,7 +96,7 @@ public sealed interface VoterStep {
 
     // A replica that is down is removed first.
     private static Optional<VoterStep> removal(ReplicaSet replicas) {
-        return replicas.partition().getCopiesList().stream()
+        return replicas.partition().getReplicasList().stream()
                 .filter(ReplicaEntry::getIsLeaving)
                 .filter(replica ->
                         !replica.getAwaitsSync() || !replicas.reliesOn(replica.getNode()))

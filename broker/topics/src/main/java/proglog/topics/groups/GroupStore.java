@@ -246,13 +246,15 @@ public final class GroupStore {
                 Commit.newBuilder()
                         .setOffset(reset.getOffset())
                         .setLeaderEpoch(-1)
-                        .setLogEpoch(History.of(reset.getLog()).epoch())
+                        .setLogEpoch(History.of(reset.getPartition()).epoch())
                         .setMillis(clock.millis())
                         .build();
         Group.Builder change = Group.newBuilder().setName(group.getName());
         var _ =
                 deadline.await(
-                        change(term, change.putCommits(reset.getLog().getId(), commit).build()));
+                        change(
+                                term,
+                                change.putCommits(reset.getPartition().getId(), commit).build()));
     }
 
     /// The replicated state. Most groups may be abandoned ones, so all are kept encoded.

@@ -21,7 +21,7 @@ public final class Cancellation {
     /// The catalogue of `first` without the moves that can be undone.
     public static CatalogueState undone(Placement first) {
         Placement placement = first;
-        for (PartitionEntry partition : first.all().getLogsMap().values()) {
+        for (PartitionEntry partition : first.all().getPartitionsMap().values()) {
             List<String> inSync = new ReplicaSet(partition, first.reports()).inSync();
             Optional<Move> move = move(partition).filter(one -> inSync.contains(one.getFrom()));
             if (move.isPresent()) {
@@ -40,7 +40,7 @@ public final class Cancellation {
     // explicit assignment stores original nodes.
     private static Optional<Move> move(PartitionEntry partition) {
         List<String> from =
-                partition.getCopiesList().stream()
+                partition.getReplicasList().stream()
                         .filter(replica -> replica.getIsLeaving() && replica.getAwaitsSync())
                         .filter(replica -> replica.getOriginalNodesCount() == 0)
                         .map(ReplicaEntry::getNode)
@@ -64,15 +64,15 @@ public final class Cancellation {
             CatalogueState before, CatalogueState after, Descriptions reports) {
         CancelResponse.Builder response = CancelResponse.newBuilder();
         for (String name :
-                after.getLogsMap().keySet().stream().sorted(PartitionNames.ORDER).toList()) {
-            PartitionEntry now = after.getLogsOrThrow(name);
+                after.getPartitionsMap().keySet().stream().sorted(PartitionNames.ORDER).toList()) {
+            PartitionEntry now = after.getPartitionsOrThrow(name);
             List<String> staying = Assignments.stayingNodes(now);
             Optional<Move> undone =
-                    move(before.getLogsOrDefault(name, now))
+                    move(before.getPartitionsOrDefault(name, now))
                             .filter(move -> staying.contains(move.getFrom()));
             if (undone.isPresent()) {
                 response.addUndone(undone.get().toBuilder().setBytes(reports.of(now).getBytes()));
-            } else if (now.getCopiesList().stream()
+            } else if (now.getReplicasList().stream()
                     .anyMatch(replica -> replica.getIsLeaving() && Assignments.votes(replica))) {
                 response.addMoving(name);
             }

@@ -28,7 +28,7 @@ public record DiskRoom(Function<String, Optional<NodeReport>> reports) {
     long lack(String node, PartitionEntry partition) {
         ReplicaSet replicas = new ReplicaSet(partition, reports);
         long bytes =
-                partition.getCopiesList().stream()
+                partition.getReplicasList().stream()
                         .mapToLong(replica -> replicas.report(replica.getNode()).getBytes())
                         .max()
                         .orElse(0);

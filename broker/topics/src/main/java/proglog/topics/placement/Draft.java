@@ -44,7 +44,7 @@ public final class Draft implements Edit.Target {
         CatalogueState.Builder all = base.toBuilder();
         changed.forEach((name, partition) ->
                 partition.ifPresentOrElse(
-                        now -> all.putLogs(name, now), () -> all.removeLogs(name)));
+                        now -> all.putPartitions(name, now), () -> all.removePartitions(name)));
         return all.build();
     }
 
@@ -81,7 +81,7 @@ public final class Draft implements Edit.Target {
             partition.ifPresent(now -> count(now, 1, counted));
             beforeEdit.putIfAbsent(name, before);
             changed.put(name, partition);
-            if (partition.isEmpty() && !base.containsLogs(name)) { // a creation is taken back
+            if (partition.isEmpty() && !base.containsPartitions(name)) { // a creation is taken back
                 changed.remove(name);
             }
         }
@@ -115,7 +115,7 @@ public final class Draft implements Edit.Target {
     int othersLedBy(String node, PartitionEntry partition) {
         boolean leadsIt =
                 find(partition.getName())
-                        .filter(stored -> stored.getCopies(0).getNode().equals(node))
+                        .filter(stored -> stored.getReplicas(0).getNode().equals(node))
                         .isPresent();
         return tally(node).led - (leadsIt ? 1 : 0);
     }
@@ -126,7 +126,7 @@ public final class Draft implements Edit.Target {
     }
 
     public Optional<PartitionEntry> find(String name) {
-        return changed.getOrDefault(name, Optional.ofNullable(base.getLogsMap().get(name)));
+        return changed.getOrDefault(name, Optional.ofNullable(base.getPartitionsMap().get(name)));
     }
 
     private Tally tally(String node) {
@@ -136,7 +136,7 @@ public final class Draft implements Edit.Target {
     private Map<String, Tally> tallies() {
         if (tallies == null) {
             Map<String, Tally> counted = new HashMap<>();
-            base.getLogsMap().values().forEach(partition -> count(partition, 1, counted));
+            base.getPartitionsMap().values().forEach(partition -> count(partition, 1, counted));
             tallies = counted;
         }
         return tallies;
@@ -144,8 +144,8 @@ public final class Draft implements Edit.Target {
 
     private void count(PartitionEntry partition, int sign, Map<String, Tally> counted) {
         String topic = PartitionNames.topic(partition.getName());
-        for (int i = 0; i < partition.getCopiesCount(); i++) {
-            ReplicaEntry replica = partition.getCopies(i);
+        for (int i = 0; i < partition.getReplicasCount(); i++) {
+            ReplicaEntry replica = partition.getReplicas(i);
             Tally tally = counted.computeIfAbsent(replica.getNode(), _ -> new Tally());
             tally.replicas += sign;
             tally.replicasByTopic.merge(topic, sign, Integer::sum);

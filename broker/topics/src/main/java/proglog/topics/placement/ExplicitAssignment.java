@@ -39,19 +39,19 @@ public record ExplicitAssignment(List<String> nodes) {
         requireValid(partition, placement);
         List<String> original =
                 original(partition).orElseGet(() -> Assignments.stayingNodes(partition));
-        PartitionEntry.Builder after = partition.toBuilder().clearCopies();
+        PartitionEntry.Builder after = partition.toBuilder().clearReplicas();
         for (String node : nodes) {
             ReplicaEntry joining =
                     ReplicaEntry.newBuilder().setNode(node).setPhase(Phase.PHASE_FENCED).build();
-            after.addCopies(
+            after.addReplicas(
                     Assignments.on(partition, node).orElse(joining).toBuilder()
                             .clearIsLeaving()
                             .clearAwaitsSync()
                             .clearOriginalNodes());
         }
-        for (ReplicaEntry replica : partition.getCopiesList()) {
+        for (ReplicaEntry replica : partition.getReplicasList()) {
             if (!nodes.contains(replica.getNode())) {
-                after.addCopies(
+                after.addReplicas(
                         replica.toBuilder()
                                 .setIsLeaving(true)
                                 .setAwaitsSync(true)
@@ -77,7 +77,7 @@ public record ExplicitAssignment(List<String> nodes) {
     // Other moves store no original nodes. Those are the voters, until a new replica votes.
     private static Optional<List<String>> original(PartitionEntry partition) {
         List<ReplicaEntry> leaving =
-                partition.getCopiesList().stream().filter(ReplicaEntry::getIsLeaving).toList();
+                partition.getReplicasList().stream().filter(ReplicaEntry::getIsLeaving).toList();
         boolean onlyOriginalsVote =
                 leaving.stream().anyMatch(Assignments::votes)
                         && Assignments.voters(partition).size()

@@ -18,7 +18,7 @@ public record Founding(Placement placement) {
             throw noRoom(partition, placed, requested);
         }
         PartitionEntry.Builder founded = partition.toBuilder();
-        while (founded.getCopiesCount() < wanted) {
+        while (founded.getReplicasCount() < wanted) {
             addFounder(founded, placement.best(founded.build(), _ -> true).orElseThrow());
         }
         return placement.withBestLeader(founded.build());
@@ -26,7 +26,7 @@ public record Founding(Placement placement) {
 
     /// Adds to `partition` a replica on `node` that founds its Raft group.
     static void addFounder(PartitionEntry.Builder partition, ClusterNode node) {
-        partition.addCopiesBuilder().setNode(node.name()).setPhase(Phase.PHASE_FOUNDER);
+        partition.addReplicasBuilder().setNode(node.name()).setPhase(Phase.PHASE_FOUNDER);
         partition
                 .addFoundersBuilder()
                 .setName(node.name())

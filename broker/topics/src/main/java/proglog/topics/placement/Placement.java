@@ -77,7 +77,7 @@ public record Placement(
             return withReplica(partition, back.get());
         }
         boolean isSettled =
-                partition.getCopiesList().stream()
+                partition.getReplicasList().stream()
                         .allMatch(replica -> Assignments.votes(replica) && !replica.getIsLeaving());
         return isSettled
                 ? firstUp(partition).map(node -> withReplica(partition, node)).orElse(partition)
@@ -210,7 +210,7 @@ public record Placement(
 
     // The nodes whose replicas are leaving, voters first.
     private static Stream<String> leaving(PartitionEntry partition) {
-        return partition.getCopiesList().stream()
+        return partition.getReplicasList().stream()
                 .filter(ReplicaEntry::getIsLeaving)
                 .sorted(Comparator.comparing(Assignments::isWithdrawn))
                 .map(ReplicaEntry::getNode);
@@ -253,7 +253,7 @@ public record Placement(
         }
         return withBestLeader(
                 partition.toBuilder()
-                        .addCopies(
+                        .addReplicas(
                                 ReplicaEntry.newBuilder()
                                         .setNode(node)
                                         .setPhase(Phase.PHASE_FENCED))
@@ -261,9 +261,9 @@ public record Placement(
     }
 
     PartitionEntry withBestLeader(PartitionEntry partition) {
-        List<ReplicaEntry> replicas = new ArrayList<>(partition.getCopiesList());
+        List<ReplicaEntry> replicas = new ArrayList<>(partition.getReplicasList());
         replicas.sort(new NodeRanking(this, partition).forLeader());
-        return partition.toBuilder().clearCopies().addAllCopies(replicas).build();
+        return partition.toBuilder().clearReplicas().addAllReplicas(replicas).build();
     }
 
     private Optional<String> firstUp(PartitionEntry partition) {

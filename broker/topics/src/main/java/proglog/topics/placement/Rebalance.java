@@ -40,7 +40,7 @@ public final class Rebalance {
         this.placement = placement;
         this.reports = reports;
         this.without = without;
-        this.partitions = reports.of(placement.all().getLogsMap().values());
+        this.partitions = reports.of(placement.all().getPartitionsMap().values());
         List<BalancePlan.Node> nodes = nodes().stream().map(this::node).toList();
         long remaining = nodes.stream().filter(node -> !without.contains(node.name())).count();
         if (remaining < nodes.size() && remaining < Assignments.REPLICATION_FACTOR) {
@@ -122,13 +122,13 @@ public final class Rebalance {
         return new BalancePlan.Node(
                 name,
                 zone,
-                said.getMaxCopies(),
+                said.getMaxReplicas(),
                 said.getSpareBytes() - arriving,
                 placement.differs(name));
     }
 
     private PartitionEntry state(String partition) {
-        return placement.all().getLogsOrThrow(partition);
+        return placement.all().getPartitionsOrThrow(partition);
     }
 
     private ReplicaSet replicas(LogInfo partition) {
@@ -145,7 +145,7 @@ public final class Rebalance {
     }
 
     private boolean isMoving(String partition) {
-        return state(partition).getCopiesList().stream().anyMatch(ReplicaEntry::getIsLeaving);
+        return state(partition).getReplicasList().stream().anyMatch(ReplicaEntry::getIsLeaving);
     }
 
     private List<LogInfo> moving() {
@@ -177,7 +177,7 @@ public final class Rebalance {
                         || placement.hasRoom(move.getTo(), partition))
                 && (isRescue(move)
                         || (!isMoving(partition.getName())
-                                && othersInSync == partition.getCopiesCount() - 1));
+                                && othersInSync == partition.getReplicasCount() - 1));
     }
 
     private boolean isRescue(Move move) {

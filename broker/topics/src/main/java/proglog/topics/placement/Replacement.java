@@ -26,7 +26,7 @@ public record Replacement(CatalogueState after, List<String> stuck) {
     public static Replacement of(Placement first, Predicate<String> isLost) {
         Placement placement = first;
         List<String> stuck = new ArrayList<>();
-        Collection<PartitionEntry> all = first.all().getLogsMap().values();
+        Collection<PartitionEntry> all = first.all().getPartitionsMap().values();
         List<PartitionEntry> partitions =
                 all.stream()
                         .filter(partition -> has(partition, isLost) || mayGrow(partition, first))
@@ -53,8 +53,8 @@ public record Replacement(CatalogueState after, List<String> stuck) {
         int wanted = Math.min(Assignments.REPLICATION_FACTOR, members.size());
         Predicate<ReplicaEntry> stays =
                 one -> !one.getIsLeaving() && members.contains(one.getNode());
-        return all.getLogsMap().values().stream()
-                .map(PartitionEntry::getCopiesList)
+        return all.getPartitionsMap().values().stream()
+                .map(PartitionEntry::getReplicasList)
                 .allMatch(
                         replicas -> replicas.size() >= wanted && replicas.stream().allMatch(stays));
     }
@@ -62,7 +62,7 @@ public record Replacement(CatalogueState after, List<String> stuck) {
     private static boolean mayGrow(PartitionEntry partition, Placement placement) {
         List<ReplicaEntry> staying = Assignments.staying(partition);
         return staying.size() < Assignments.REPLICATION_FACTOR
-                && (staying.size() < partition.getCopiesCount()
+                && (staying.size() < partition.getReplicasCount()
                         || placement.nodes().stream()
                                 .anyMatch(
                                         node -> Assignments.on(partition, node.name()).isEmpty()));
@@ -79,7 +79,7 @@ public record Replacement(CatalogueState after, List<String> stuck) {
     // A move that cannot go on must not keep the other partitions waiting.
     private static boolean isCopied(PartitionEntry partition, Placement placement) {
         ReplicaSet replicas = new ReplicaSet(partition, placement.reports());
-        return partition.getCopiesList().stream().anyMatch(ReplicaEntry::getIsLeaving)
+        return partition.getReplicasList().stream().anyMatch(ReplicaEntry::getIsLeaving)
                 && replicas.hasLeader()
                 && Assignments.staying(partition).stream()
                         .filter(replica -> !Assignments.votes(replica))

@@ -33,7 +33,7 @@ public record UncleanElection(ReplicaSet replicas) {
     }
 
     private List<ReplicaEntry> all() {
-        return replicas.partition().getCopiesList();
+        return replicas.partition().getReplicasList();
     }
 
     // A client may repeat its call, for example after a timeout.

@@ -117,7 +117,7 @@ final class OwnReport {
                         .setFormat(ClusterFormat.OWN)
                         .setKnowsOwners(true)
                         .putAllKnownFormats(node.gate().knownFormats())
-                        .setMaxCopies(node.maxReplicas())
+                        .setMaxReplicas(node.maxReplicas())
                         .setZone(node.zone())
                         .putAllWarnings(node.warnings().get())
                         .putAllKnownZones(node.reports().zones())

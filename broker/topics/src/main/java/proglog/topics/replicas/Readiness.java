@@ -110,7 +110,7 @@ public final class Readiness {
     // votes, has caught up and has a leader.
     private List<PartitionEntry> suspects(CatalogueState all, Set<Long> held, boolean areFresh) {
         List<PartitionEntry> suspects = new ArrayList<>();
-        for (PartitionEntry partition : all.getLogsMap().values()) {
+        for (PartitionEntry partition : all.getPartitionsMap().values()) {
             Optional<Replica> open = reconciler.open(partition);
             if (open.isPresent() || Assignments.on(partition, node.name()).isPresent()) {
                 held.add(partition.getId());
@@ -152,7 +152,8 @@ public final class Readiness {
                 ? System.currentTimeMillis() - partition.getCreatedMillis()
                         < NEW_PARTITION.toMillis()
                 : Assignments.votes(own)
-                        || partition.getCopiesList().stream().anyMatch(ReplicaEntry::getIsLeaving);
+                        || partition.getReplicasList().stream()
+                                .anyMatch(ReplicaEntry::getIsLeaving);
     }
 
     private Optional<String> lack(ReplicaSet replicas, ReplicaEntry own) {
@@ -182,7 +183,7 @@ public final class Readiness {
     private Optional<String> awaitedTopUp(CatalogueState all, PartitionEntry partition) {
         boolean isDue =
                 !hasPassed
-                        && partition.getCopiesCount() < Assignments.REPLICATION_FACTOR
+                        && partition.getReplicasCount() < Assignments.REPLICATION_FACTOR
                         && node.placement(all).hasRoom(node.name(), partition)
                         && Assignments.nodes(partition).stream().noneMatch(reports::isDown)
                         && node.placement(all).by(sizes()).fits(node.name(), partition);
@@ -225,7 +226,7 @@ public final class Readiness {
 
     // In a cluster of one or two, every partition depends on every node.
     private boolean dependsOnThisNode(ReplicaSet replicas) {
-        return replicas.partition().getCopiesCount() >= Assignments.REPLICATION_FACTOR
+        return replicas.partition().getReplicasCount() >= Assignments.REPLICATION_FACTOR
                 && replicas.hasLeader()
                 && !replicas.hasMajorityWithout(node.name());
     }

@@ -79,9 +79,9 @@ public final class Reassignments {
     private void warnOfLostZones(CatalogueState before, CatalogueState after) {
         Placement placement = node.placement(after);
         List<String> narrowed =
-                after.getLogsMap().values().stream()
+                after.getPartitionsMap().values().stream()
                         .filter(now -> {
-                            PartitionEntry was = before.getLogsOrDefault(now.getName(), now);
+                            PartitionEntry was = before.getPartitionsOrDefault(now.getName(), now);
                             return placement.zones(now)
                                     < Math.min(
                                             placement.zones(was), Assignments.staying(now).size());
@@ -153,14 +153,14 @@ public final class Reassignments {
 
     private CatalogueState left(CatalogueState all, Descriptions detailed) {
         Placement placement = node.placement(all).by(detailed);
-        for (PartitionEntry partition : all.getLogsMap().values()) {
+        for (PartitionEntry partition : all.getPartitionsMap().values()) {
             placement = placement.with(placement.leftBy(partition, node.name()));
         }
         return placement.all();
     }
 
     private List<PartitionEntry> held() {
-        return node.catalogue().state().getLogsMap().values().stream()
+        return node.catalogue().state().getPartitionsMap().values().stream()
                 .filter(partition -> Assignments.on(partition, node.name()).isPresent())
                 .toList();
     }

@@ -104,7 +104,7 @@ public record ReplicaContext(
                 new Draft(all, new DiskRoom(reports::of)),
                 reports.nodes(),
                 node -> reports.of(node).filter(report -> !report.getIsStopping()).isPresent(),
-                node -> reports.of(node).map(NodeReport::getMaxCopies).orElse(maxReplicas),
+                node -> reports.of(node).map(NodeReport::getMaxReplicas).orElse(maxReplicas),
                 reports::zone,
                 node ->
                         NodeEntries.isDraining(all.getRegistry(), node)

@@ -67,7 +67,7 @@ public record Routes(
                 return current(deadline.atMost(wait));
             } catch (LogUnavailableException unconfirmed) {
                 if (knowsBest()) {
-                    return new Known(node.catalogue().state().getLogsMap(), true);
+                    return new Known(node.catalogue().state().getPartitionsMap(), true);
                 }
                 if (!end.pause(PAUSE)) {
                     throw unconfirmed;
@@ -100,16 +100,16 @@ public record Routes(
 
     /// The partitions with every change that was committed before this call.
     public Known current(Deadline deadline) {
-        return new Known(node.editor().current(deadline).getLogsMap(), false);
+        return new Known(node.editor().current(deadline).getPartitionsMap(), false);
     }
 
     /// The partition that `call` is for. Only a current catalogue can say that there is none.
     public PartitionEntry partition(Calls call, Deadline deadline) {
         call.requireName();
         PartitionEntry partition =
-                call.find(node.catalogue().state().getLogsMap())
-                        .orElseGet(
-                                () -> call.require(node.editor().current(deadline).getLogsMap()));
+                call.find(node.catalogue().state().getPartitionsMap())
+                        .orElseGet(() ->
+                                call.require(node.editor().current(deadline).getPartitionsMap()));
         node.catalogue().sharedIds().requireServed(partition);
         return partition;
     }
@@ -160,7 +160,7 @@ public record Routes(
     /// replicas may be partitioned away, and so names no leader.
     public GetServersResponse places(PartitionEntry partition) {
         List<ClusterNode> servers = servers(partition);
-        long voters = partition.getCopiesList().stream().filter(Assignments::votes).count();
+        long voters = partition.getReplicasList().stream().filter(Assignments::votes).count();
         Optional<PartitionLeader> leader =
                 leaderForClient(partition, Urgency.IN_USE)
                         .filter(_ -> servers.size() * 2L > voters);

@@ -26,7 +26,7 @@ public record SharedFiles(ReplicaFiles files, List<PartitionEntry> partitions) {
         for (long id : ReplicaFiles.ids(data)) {
             if (shared.wasEverShared(id)) {
                 List<PartitionEntry> partitions =
-                        all.getLogsMap().values().stream()
+                        all.getPartitionsMap().values().stream()
                                 .filter(partition -> partition.getId() == id)
                                 .toList();
                 warnings.addAll(new SharedFiles(ReplicaFiles.of(data, id), partitions).setAside());
@@ -52,7 +52,7 @@ public record SharedFiles(ReplicaFiles files, List<PartitionEntry> partitions) {
                 partitions.size() == 1
                         && (some.isSeparated()
                                 || owner(some).isPresent()
-                                || partitions.getFirst().getCopiesList().stream()
+                                || partitions.getFirst().getReplicasList().stream()
                                         .anyMatch(one ->
                                                 one.getPhase() == ReplicaEntry.Phase.PHASE_SEED));
         return some.hasLog() && !areOfSurvivor;
@@ -63,7 +63,7 @@ public record SharedFiles(ReplicaFiles files, List<PartitionEntry> partitions) {
         Optional<Long> ticket = some.ticket();
         return partitions.stream()
                 .filter(partition ->
-                        partition.getCopiesList().stream()
+                        partition.getReplicasList().stream()
                                 .anyMatch(one -> ticket.equals(Optional.of(one.getTicket()))))
                 .findAny();
     }

@@ -230,7 +230,8 @@ public final class Steps {
     private void change(Consensus<?> raft, PartitionEntry partition, VoterStep change) {
         String name = partition.getName();
         if (!raft.leadership().isSelf()
-                || !partition.equals(node.editor().current(Deadline.never()).getLogsMap().get(name))
+                || !partition.equals(
+                        node.editor().current(Deadline.never()).getPartitionsMap().get(name))
                 || !change.isDue(
                         node.reports().replicas(partition), raft.nodes(), node.reports()::node)) {
             return;

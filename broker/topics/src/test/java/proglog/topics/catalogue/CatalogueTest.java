@@ -83,7 +83,7 @@ final class CatalogueTest {
 
         apply(9, delete);
         apply(12, Change.newBuilder().addPut(ORDERS).setPlacement(9));
-        assertThat(catalogue.state().getLogsMap()).containsOnlyKeys("orders", "payments");
+        assertThat(catalogue.state().getPartitionsMap()).containsOnlyKeys("orders", "payments");
     }
 
     @Test
@@ -125,7 +125,7 @@ final class CatalogueTest {
         apply(5, Change.newBuilder().addPut(ORDERS).setPlacement(0));
         apply(6, Change.newBuilder().addPut(PAYMENTS).setPlacement(0));
 
-        assertThat(catalogue.state().getLogsMap()).containsOnlyKeys("orders");
+        assertThat(catalogue.state().getPartitionsMap()).containsOnlyKeys("orders");
     }
 
     @Test
@@ -142,7 +142,7 @@ final class CatalogueTest {
                                         .setKeepsOnly(true)
                                         .addIds(ORDERS.getId())));
 
-        assertThat(catalogue.state().getLogsMap()).containsOnlyKeys("orders");
+        assertThat(catalogue.state().getPartitionsMap()).containsOnlyKeys("orders");
         assertThat(catalogue.find("orders").map(Assignments::group)).contains("log-700000001-1");
     }
 

@@ -23,7 +23,7 @@ final class DifferencesTest {
                         .putCommonConfig(name, value)
                         .setFirstStartMillis(reports.size());
         if (hasReplica) {
-            report.putCopies("log", ReplicaReport.getDefaultInstance());
+            report.putReplicas("log", ReplicaReport.getDefaultInstance());
         }
         reports.put(node, report.build());
     }

@@ -37,8 +37,8 @@ final class EditsTest {
                 return;
             }
             proposals.add(
-                    draft.all().getLogsMap().values().stream()
-                            .filter(one -> !stored.getLogsMap().containsValue(one))
+                    draft.all().getPartitionsMap().values().stream()
+                            .filter(one -> !stored.getPartitionsMap().containsValue(one))
                             .map(PartitionEntry::getName)
                             .sorted()
                             .reduce("", String::concat));
@@ -78,7 +78,7 @@ final class EditsTest {
         var _ = putAll("ac", "second").getFirst().get();
 
         assertThat(proposals).containsExactly("abc", "a");
-        assertThat(stored.getLogsOrThrow("a").getSettingsMap()).containsValue("second");
+        assertThat(stored.getPartitionsOrThrow("a").getSettingsMap()).containsValue("second");
     }
 
     @Test

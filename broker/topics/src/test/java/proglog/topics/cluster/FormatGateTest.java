@@ -77,7 +77,7 @@ final class FormatGateTest {
 
     private static PartitionEntry.Builder partition(String node) {
         PartitionEntry.Builder partition = PartitionEntry.newBuilder().setName("t").setId(1);
-        partition.addCopiesBuilder().setNode(node);
+        partition.addReplicasBuilder().setNode(node);
         return partition;
     }
 

@@ -35,8 +35,8 @@ final class ListingTest {
     private void create(String name) {
         PartitionEntry.Builder partition =
                 PartitionEntry.newBuilder().setName(name).setId(name.hashCode());
-        partition.addCopiesBuilder().setNode("a").setPhase(Phase.PHASE_VOTER);
-        partition.addCopiesBuilder().setNode("b").setPhase(Phase.PHASE_VOTER);
+        partition.addReplicasBuilder().setNode("a").setPhase(Phase.PHASE_VOTER);
+        partition.addReplicasBuilder().setNode("b").setPhase(Phase.PHASE_VOTER);
         partitions.put(name, partition.build());
         report(a, name, ReplicaReport.newBuilder().setLeads(true));
         report(b, name, ReplicaReport.newBuilder());
@@ -47,7 +47,7 @@ final class ListingTest {
     }
 
     private void report(NodeReport.Builder node, String name, ReplicaReport.Builder replica) {
-        node.putCopies(Assignments.group(partition(name)), replica.setIsOpen(true).build());
+        node.putReplicas(Assignments.group(partition(name)), replica.setIsOpen(true).build());
     }
 
     private Descriptions round() {

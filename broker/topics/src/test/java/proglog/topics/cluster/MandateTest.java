@@ -90,7 +90,10 @@ final class MandateTest {
         PartitionEntry wanted = PartitionEntry.newBuilder().setName("a").setId(1).build();
         return node.context
                 .editor()
-                .edit("a", all -> Optional.of(all.getLogsOrDefault("a", wanted)), Deadline.never());
+                .edit(
+                        "a",
+                        all -> Optional.of(all.getPartitionsOrDefault("a", wanted)),
+                        Deadline.never());
     }
 
     @Test

@@ -17,8 +17,8 @@ final class PartitionEditTest {
             PartitionEntry.newBuilder()
                     .setName("orders")
                     .setId(1)
-                    .addCopies(founder("a", 0))
-                    .addCopies(founder("b", 0))
+                    .addReplicas(founder("a", 0))
+                    .addReplicas(founder("b", 0))
                     .build();
 
     private static ReplicaEntry founder(String node, long ticket) {
@@ -34,10 +34,10 @@ final class PartitionEditTest {
     }
 
     private static List<ReplicaEntry> after(Claim... claims) {
-        CatalogueState all = CatalogueState.newBuilder().putLogs("orders", PARTITION).build();
+        CatalogueState all = CatalogueState.newBuilder().putPartitions("orders", PARTITION).build();
         return PartitionEdit.after(all, Stream.of(claims).map(PartitionEdit::of).toList())
-                .getLogsOrThrow("orders")
-                .getCopiesList();
+                .getPartitionsOrThrow("orders")
+                .getReplicasList();
     }
 
     @Test
@@ -62,6 +62,6 @@ final class PartitionEditTest {
         PartitionEntry former = PARTITION.toBuilder().setId(2).build();
 
         assertThat(after(PartitionEdit.claim(former, founder("a", 0), 7)))
-                .isEqualTo(PARTITION.getCopiesList());
+                .isEqualTo(PARTITION.getReplicasList());
     }
 }

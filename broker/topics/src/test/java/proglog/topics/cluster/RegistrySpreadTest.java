@@ -25,10 +25,10 @@ final class RegistrySpreadTest {
         CatalogueState all =
                 CatalogueState.newBuilder()
                         .setRegistry(registry)
-                        .putLogs(
+                        .putPartitions(
                                 "a",
                                 PartitionEntry.newBuilder()
-                                        .addCopies(ReplicaEntry.newBuilder().setNode("holder"))
+                                        .addReplicas(ReplicaEntry.newBuilder().setNode("holder"))
                                         .build())
                         .build();
         NodeReport stopping = NodeReport.newBuilder().setIsStopping(true).build();

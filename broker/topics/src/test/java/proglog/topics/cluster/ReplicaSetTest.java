@@ -24,7 +24,7 @@ final class ReplicaSetTest {
     private final Map<String, NodeStatuses.Response> responses = new HashMap<>();
     private PartitionEntry partition =
             PartitionEntry.newBuilder()
-                    .addAllCopies(
+                    .addAllReplicas(
                             List.of("a", "b", "c").stream()
                                     .map(node ->
                                             ReplicaEntry.newBuilder()
@@ -45,7 +45,7 @@ final class ReplicaSetTest {
     private void reports(String node, ReplicaReport.Builder replica) {
         NodeReport report =
                 NodeReport.newBuilder()
-                        .putCopies(Assignments.group(partition), replica.build())
+                        .putReplicas(Assignments.group(partition), replica.build())
                         .build();
         responses.put(node, new NodeStatuses.Response(Optional.of(report), Status.OK));
     }
@@ -97,8 +97,10 @@ final class ReplicaSetTest {
         for (Phase phase : EnumSet.complementOf(EnumSet.of(Phase.UNRECOGNIZED))) {
             for (boolean isLeaving : List.of(false, true)) {
                 var replica =
-                        partition.getCopies(1).toBuilder().setPhase(phase).setIsLeaving(isLeaving);
-                partition = partition.toBuilder().setCopies(1, replica).build();
+                        partition.getReplicas(1).toBuilder()
+                                .setPhase(phase)
+                                .setIsLeaving(isLeaving);
+                partition = partition.toBuilder().setReplicas(1, replica).build();
                 for (ReplicaReport.Builder state : states) {
                     reports("b", state);
 
@@ -205,7 +207,7 @@ final class ReplicaSetTest {
         reports("b", open(5));
         assertThat(replicas().hasMajorityWithout("c")).isTrue();
         assertThat(replicas().hasMajorityWithout("b")).isFalse();
-        partition = partition.toBuilder().removeCopies(2).build();
+        partition = partition.toBuilder().removeReplicas(2).build();
         assertThat(replicas().hasMajorityWithout("b")).isFalse();
         assertThat(replicas().hasMajorityAfterRemoving("b")).isTrue();
     }
@@ -219,9 +221,9 @@ final class ReplicaSetTest {
         assertThat(replicas().isCutOff("a", "c"::equals)).isFalse();
         assertThat(replicas().isCutOff("a", _ -> true)).isTrue();
 
-        partition = partition.toBuilder().removeCopies(2).build();
+        partition = partition.toBuilder().removeReplicas(2).build();
         assertThat(replicas().isCutOff("a", _ -> true)).isTrue();
-        partition = partition.toBuilder().removeCopies(1).build();
+        partition = partition.toBuilder().removeReplicas(1).build();
         assertThat(replicas().isCutOff("a", _ -> true)).isFalse();
     }
 
@@ -230,7 +232,7 @@ final class ReplicaSetTest {
         List.of("a", "b", "c", "d").forEach(node -> reports(node, open(5)));
         partition =
                 Assignments.with(partition, "a", replica -> replica.setIsLeaving(true)).toBuilder()
-                        .addCopies(
+                        .addReplicas(
                                 ReplicaEntry.newBuilder()
                                         .setNode("d")
                                         .setPhase(Phase.PHASE_JOINING))

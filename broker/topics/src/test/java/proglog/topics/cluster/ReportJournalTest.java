@@ -39,12 +39,12 @@ final class ReportJournalTest {
         put("b", 1);
         assertThat(poll().changed()).containsOnly("a", "b");
         put("a", 1);
-        assertThat(response().getCopiesMap()).isEmpty();
+        assertThat(response().getReplicasMap()).isEmpty();
 
         put("b", 2);
 
-        assertThat(response().getCopiesMap()).containsOnlyKeys("b");
-        assertThat(poll().report().getCopiesMap())
+        assertThat(response().getReplicasMap()).containsOnlyKeys("b");
+        assertThat(poll().report().getReplicasMap())
                 .isEqualTo(Map.of("a", endingAt(1), "b", endingAt(2)));
     }
 
@@ -55,7 +55,8 @@ final class ReportJournalTest {
         put("a", 2);
         var _ = poll();
 
-        assertThat(view.add(late).orElseThrow().report().getCopiesMap()).containsValue(endingAt(2));
+        assertThat(view.add(late).orElseThrow().report().getReplicasMap())
+                .containsValue(endingAt(2));
     }
 
     @Test
@@ -70,19 +71,20 @@ final class ReportJournalTest {
         ReportView.Update update = poll();
 
         assertThat(update.changed()).containsOnly("b");
-        assertThat(update.report().getCopiesMap()).containsOnlyKeys("a");
+        assertThat(update.report().getReplicasMap()).containsOnlyKeys("a");
         assertThat(view.add(late)).isEmpty();
     }
 
     @Test
     void aNodeOfAnEarlierVersionAlwaysSendsEverything() {
-        var _ = view.add(NodeReport.newBuilder().putCopies("a", endingAt(1)).build());
+        var _ = view.add(NodeReport.newBuilder().putReplicas("a", endingAt(1)).build());
 
         var update =
-                view.add(NodeReport.newBuilder().putCopies("b", endingAt(1)).build()).orElseThrow();
+                view.add(NodeReport.newBuilder().putReplicas("b", endingAt(1)).build())
+                        .orElseThrow();
 
         assertThat(update.changed()).containsOnly("a", "b");
-        assertThat(update.report().getCopiesMap()).containsOnlyKeys("b");
+        assertThat(update.report().getReplicasMap()).containsOnlyKeys("b");
     }
 
     // Some polls are so rare that the journal has forgotten removals.
@@ -102,7 +104,7 @@ final class ReportJournalTest {
                     expected.remove(group);
                 }
             }
-            assertThat(poll().report().getCopiesMap()).isEqualTo(expected);
+            assertThat(poll().report().getReplicasMap()).isEqualTo(expected);
         }
     }
 }

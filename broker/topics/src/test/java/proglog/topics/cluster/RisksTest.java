@@ -42,11 +42,11 @@ final class RisksTest {
     private ReplicaEntry.Builder replica(String node) {
         nodes(node);
         says(node, ReplicaReport.newBuilder().setIsOpen(true).setNext(9));
-        return partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_VOTER);
+        return partition.addReplicasBuilder().setNode(node).setPhase(Phase.PHASE_VOTER);
     }
 
     private void says(String node, ReplicaReport.Builder replica) {
-        change(node, its -> its.putCopies(Assignments.group(partition.build()), replica.build()));
+        change(node, its -> its.putReplicas(Assignments.group(partition.build()), replica.build()));
     }
 
     private void change(String node, Consumer<NodeReport.Builder> change) {
@@ -99,7 +99,7 @@ final class RisksTest {
     void pointsToARecoveryWhileAMajorityHasNoLeader() {
         voters("a", "b", "c");
         says("c", ReplicaReport.newBuilder());
-        partition.getCopiesBuilder(2).setPhase(Phase.PHASE_FENCED);
+        partition.getReplicasBuilder(2).setPhase(Phase.PHASE_FENCED);
         assertThat(risks().get(Reason.OUT_OF_SYNC)).endsWith("see proglog log recover");
 
         says("a", ReplicaReport.newBuilder().setIsOpen(true).setNext(9).setLeads(true));

@@ -58,7 +58,7 @@ final class FilePlanTest {
         Predicate<String> has = List.of(facts.split(" ", -1))::contains;
         PartitionEntry.Builder partition = PartitionEntry.newBuilder().setId(1);
         if (Character.isUpperCase(phase.charAt(0))) {
-            ReplicaEntry.Builder own = partition.addCopiesBuilder().setNode("a");
+            ReplicaEntry.Builder own = partition.addReplicasBuilder().setNode("a");
             own.setPhase(Phase.valueOf("PHASE_" + phase)).setIsLeaving(has.test("leaving"));
             own.setMayBeEmpty(has.test("mayBeEmpty")).setTicket(has.test("unclaimed") ? 0 : 7);
         }

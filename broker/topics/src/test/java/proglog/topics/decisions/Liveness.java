@@ -82,7 +82,7 @@ final class Liveness {
     void requireFirstTerms() {
         for (PartitionEntry partition : cluster.partitions()) {
             long term = cluster.leader(partition).orElseThrow().files.term;
-            if (term > 1 && partition.getCopiesCount() > 1) {
+            if (term > 1 && partition.getReplicasCount() > 1) {
                 throw new Violation(
                         partition.getId(),
                         "a new partition has needed %s terms without any fault".formatted(term));

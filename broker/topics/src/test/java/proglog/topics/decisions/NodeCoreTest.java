@@ -100,12 +100,12 @@ final class NodeCoreTest {
                 PartitionEntry.newBuilder().setName("log" + id).setId(id);
         for (String node : nodes) {
             partition
-                    .addCopiesBuilder()
+                    .addReplicasBuilder()
                     .setNode(node)
                     .setPhase(Phase.PHASE_VOTER)
                     .setTicket(TICKET);
         }
-        all.putLogs(partition.getName(), partition.build());
+        all.putPartitions(partition.getName(), partition.build());
         feed(new NodeEvent.CatalogueChanged(all.build(), SharedIds.of(all.build())));
     }
 
@@ -128,9 +128,9 @@ final class NodeCoreTest {
 
     private NodeReport.Builder report(ReplicaReport.Builder replica) {
         NodeReport.Builder report = NodeReport.newBuilder().setEpoch(1);
-        all.getLogsMap()
+        all.getPartitionsMap()
                 .values()
-                .forEach(one -> report.putCopies(Assignments.group(one), replica.build()));
+                .forEach(one -> report.putReplicas(Assignments.group(one), replica.build()));
         return report;
     }
 
@@ -370,11 +370,11 @@ final class NodeCoreTest {
 
     private void putBorn(String firstLeader, Phase phase, long ticket) {
         PartitionEntry.Builder partition = PartitionEntry.newBuilder().setName("log1").setId(1);
-        partition.addCopiesBuilder().setNode("a").setPhase(phase).setTicket(ticket);
+        partition.addReplicasBuilder().setNode("a").setPhase(phase).setTicket(ticket);
         Stream.of("b", "c")
                 .forEach(node ->
-                        partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_FOUNDER));
-        all.putLogs("log1", partition.setFirstLeader(firstLeader).build());
+                        partition.addReplicasBuilder().setNode(node).setPhase(Phase.PHASE_FOUNDER));
+        all.putPartitions("log1", partition.setFirstLeader(firstLeader).build());
         feed(new NodeEvent.CatalogueChanged(all.build(), SharedIds.of(all.build())));
     }
 
@@ -566,9 +566,9 @@ final class NodeCoreTest {
     // The replicas of these partitions on `c` have no vote yet.
     private void join(LongStream ids, Phase phase) {
         ids.forEach(id -> {
-            PartitionEntry.Builder partition = all.getLogsOrThrow("log" + id).toBuilder();
-            partition.getCopiesBuilder(2).setPhase(phase);
-            all.putLogs(partition.getName(), partition.build());
+            PartitionEntry.Builder partition = all.getPartitionsOrThrow("log" + id).toBuilder();
+            partition.getReplicasBuilder(2).setPhase(phase);
+            all.putPartitions(partition.getName(), partition.build());
         });
         feed(new NodeEvent.CatalogueChanged(all.build(), SharedIds.of(all.build())));
         pass(1000);
@@ -592,9 +592,9 @@ final class NodeCoreTest {
         int failing = 2 * Step.Lane.VOTERS.limit;
         long other = failing + 1L;
         quiesce(failing + 1, "a");
-        String idle = Assignments.group(all.getLogsOrThrow("log" + other));
+        String idle = Assignments.group(all.getPartitionsOrThrow("log" + other));
         var urgent = report(peer().setUrgency(ofTheFailing.reported()));
-        reports("c", urgent.putCopies(idle, peer().build()));
+        reports("c", urgent.putReplicas(idle, peer().build()));
         join(LongStream.rangeClosed(1, failing), Phase.PHASE_JOINING);
         join(LongStream.of(other), Phase.PHASE_FENCED);
 

@@ -124,7 +124,7 @@ final class Operator {
 
     private BiFunction<Placement, PartitionEntry, PartitionEntry> anyMove(
             PartitionEntry partition) {
-        String from = cluster.anyOf(partition.getCopiesList()).getNode();
+        String from = cluster.anyOf(partition.getReplicasList()).getNode();
         String to = random.nextBoolean() ? "" : cluster.anyOf(cluster.nodes).name;
         List<String> chosen = new ArrayList<>(cluster.names(-1));
         Collections.shuffle(chosen, random);
@@ -136,7 +136,7 @@ final class Operator {
             case 2 -> (placement, now) -> ExplicitAssignment.before(now).reassigned(now, placement);
             case 3 ->
                     (placement, now) ->
-                            Cancellation.undone(placement).getLogsOrThrow(now.getName());
+                            Cancellation.undone(placement).getPartitionsOrThrow(now.getName());
             case 4 -> // as a rebalance does
                     (placement, now) ->
                             Assignments.with(
@@ -229,7 +229,7 @@ final class Operator {
                             cluster.catalogue
                                     .latest()
                                     .all()
-                                    .getLogsMap()
+                                    .getPartitionsMap()
                                     .get(name(random.nextInt(scenario.inUse()))))
                     .ifPresent(this::append);
             cluster.time.after(
@@ -243,7 +243,7 @@ final class Operator {
             leader.process.calls.run(
                     CpuBudget.APPEND, () -> leader.leading().ifPresent(role -> role.propose(1)));
         } else {
-            String asked = cluster.anyOf(partition.getCopiesList()).getNode();
+            String asked = cluster.anyOf(partition.getReplicasList()).getNode();
             Optional.ofNullable(cluster.nodes.get(cluster.index(asked)).process())
                     .ifPresent(process ->
                             process.feed(new NodeEvent.Asked(partition.getId(), Urgency.IN_USE)));

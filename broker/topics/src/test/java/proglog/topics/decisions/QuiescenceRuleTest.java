@@ -23,7 +23,7 @@ final class QuiescenceRuleTest {
 
     QuiescenceRuleTest() {
         for (String node : List.of("a", "b", "c")) {
-            partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_VOTER);
+            partition.addReplicasBuilder().setNode(node).setPhase(Phase.PHASE_VOTER);
             reports.put(
                     node,
                     ReplicaReport.newBuilder()
@@ -48,7 +48,7 @@ final class QuiescenceRuleTest {
                                 Optional.ofNullable(reports.get(name))
                                         .map(its ->
                                                 NodeReport.newBuilder()
-                                                        .putCopies(
+                                                        .putReplicas(
                                                                 Assignments.group(state),
                                                                 its.build())
                                                         .build()));
@@ -102,7 +102,7 @@ final class QuiescenceRuleTest {
 
     @Test
     void aReplicaThatJoinsStaysAwake() {
-        partition.getCopiesBuilder(2).setPhase(Phase.PHASE_JOINING);
+        partition.getReplicasBuilder(2).setPhase(Phase.PHASE_JOINING);
 
         assertThat(mayQuiesce("c")).isFalse();
     }

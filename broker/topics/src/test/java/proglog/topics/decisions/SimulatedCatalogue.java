@@ -38,17 +38,18 @@ final class SimulatedCatalogue {
         private boolean hasChanged;
 
         Optional<PartitionEntry> find(String name) {
-            return Optional.ofNullable(all.getLogsOrDefault(name, null));
+            return Optional.ofNullable(all.getPartitionsOrDefault(name, null));
         }
 
         void put(PartitionEntry partition) {
             Optional<PartitionEntry> was = find(partition.getName());
             if (!was.equals(Optional.of(partition))) {
                 cluster.story.tell(partition.getId(), () -> "catalogue: " + Story.of(partition));
-                all.putLogs(partition.getName(), partition.toBuilder().setRevision(index).build());
+                all.putPartitions(
+                        partition.getName(), partition.toBuilder().setRevision(index).build());
                 changed(
-                        partition.getCopiesCount()
-                                > was.map(PartitionEntry::getCopiesCount).orElse(0));
+                        partition.getReplicasCount()
+                                > was.map(PartitionEntry::getReplicasCount).orElse(0));
             }
         }
 
@@ -63,16 +64,16 @@ final class SimulatedCatalogue {
         void decide(SimulatedProcess through, Function<Placement, CatalogueState> decide) {
             CatalogueState before = all.build();
             CatalogueState after = decide.apply(cluster.placement(through, before));
-            after.getLogsMap().values().forEach(this::put);
-            before.getLogsMap().values().stream()
-                    .filter(partition -> !after.containsLogs(partition.getName()))
+            after.getPartitionsMap().values().forEach(this::put);
+            before.getPartitionsMap().values().stream()
+                    .filter(partition -> !after.containsPartitions(partition.getName()))
                     .forEach(this::delete);
         }
 
         private void delete(PartitionEntry partition) {
             cluster.story.tell(
                     partition.getId(), () -> "catalogue: deletes " + partition.getName());
-            all.removeLogs(partition.getName());
+            all.removePartitions(partition.getName());
             changed(true);
         }
 
@@ -241,7 +242,7 @@ final class SimulatedCatalogue {
 
     /// The CPU time to write or to apply an entry.
     static long cost(Version version) {
-        return CpuBudget.CALL + CpuBudget.PER_ITEM * version.all.getLogsCount();
+        return CpuBudget.CALL + CpuBudget.PER_ITEM * version.all.getPartitionsCount();
     }
 
     @SuppressWarnings("ReferenceEquality") // a new leader has a new list

@@ -76,12 +76,12 @@ final class SimulatedCluster {
 
     /// The partition `id` in the latest catalogue.
     Optional<PartitionEntry> partition(long id) {
-        return Optional.ofNullable(catalogue.latest().all().getLogsMap().get(names.get(id)))
+        return Optional.ofNullable(catalogue.latest().all().getPartitionsMap().get(names.get(id)))
                 .filter(partition -> partition.getId() == id);
     }
 
     List<PartitionEntry> partitions() {
-        return List.copyOf(catalogue.latest().all().getLogsMap().values());
+        return List.copyOf(catalogue.latest().all().getPartitionsMap().values());
     }
 
     boolean hasLostMajority(long id) {

@@ -166,7 +166,7 @@ final class SimulatedProcess {
         debt = 0;
         if (catalogue.all() != fed) {
             fed = catalogue.all();
-            debt += CpuBudget.PER_ITEM * fed.getLogsCount();
+            debt += CpuBudget.PER_ITEM * fed.getPartitionsCount();
             handle(new NodeEvent.CatalogueChanged(fed, NONE_SHARED));
         }
         for (int due = events.size(); due > 0; due--) {

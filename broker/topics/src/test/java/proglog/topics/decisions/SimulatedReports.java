@@ -168,7 +168,7 @@ final class SimulatedReports {
                             .setPlacement(placement)
                             .setIsOpening(isOpening)
                             .setIsStopping(isStopping)
-                            .putAllCopies(replicas)
+                            .putAllReplicas(replicas)
                             .build();
             own = new Response(report, changes, changes.size());
         }
@@ -224,7 +224,7 @@ final class SimulatedReports {
         other.askedNanos = asked;
         other.storedNanos = cluster.time.now();
         if (!groups.isEmpty()) { // the whole report is put together again
-            process.calls.run(CpuBudget.PER_ITEM * response.report.getCopiesCount(), () -> {});
+            process.calls.run(CpuBudget.PER_ITEM * response.report.getReplicasCount(), () -> {});
         }
         reported(node, groups);
         repeat(node);
@@ -235,8 +235,8 @@ final class SimulatedReports {
         if (isSameProcess && was.version == now.version) {
             return Set.of();
         }
-        Map<String, ReplicaReport> before = was.report.getCopiesMap();
-        Map<String, ReplicaReport> after = now.report.getCopiesMap();
+        Map<String, ReplicaReport> before = was.report.getReplicasMap();
+        Map<String, ReplicaReport> after = now.report.getReplicasMap();
         Set<String> groups =
                 new HashSet<>(now.changes.subList(isSameProcess ? was.version : 0, now.version));
         if (!isSameProcess) {

@@ -313,7 +313,7 @@ final class SimulatedSteps {
                 return;
             }
             current(() -> {
-                Map<String, PartitionEntry> all = process.catalogue().all().getLogsMap();
+                Map<String, PartitionEntry> all = process.catalogue().all().getPartitionsMap();
                 if (partition.equals(all.get(partition.getName()))
                         && change.isDue(
                                 new ReplicaSet(partition, process.reports::of),
@@ -421,9 +421,9 @@ final class SimulatedSteps {
                 return;
             }
             propose(draft ->
-                    after.getLogsMap().values().stream()
+                    after.getPartitionsMap().values().stream()
                             .filter(now -> {
-                                PartitionEntry was = before.getLogsOrThrow(now.getName());
+                                PartitionEntry was = before.getPartitionsOrThrow(now.getName());
                                 return !was.equals(now)
                                         && draft.find(now.getName()).equals(Optional.of(was));
                             })

@@ -62,7 +62,7 @@ final class Story {
     }
 
     static String of(PartitionEntry partition) {
-        return partition.getCopiesList().stream()
+        return partition.getReplicasList().stream()
                 .map(Story::of)
                 .collect(Collectors.joining(", ", partition.getName() + " [", "]"));
     }

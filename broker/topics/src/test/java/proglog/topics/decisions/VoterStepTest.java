@@ -30,7 +30,7 @@ final class VoterStepTest {
     }
 
     private void addVoter(String name) {
-        partition.addCopiesBuilder().setNode(name).setPhase(Phase.PHASE_VOTER).setTicket(1);
+        partition.addReplicasBuilder().setNode(name).setPhase(Phase.PHASE_VOTER).setTicket(1);
         voters.add(node(name));
     }
 
@@ -41,7 +41,7 @@ final class VoterStepTest {
     private Optional<VoterStep> next() {
         NodeReport open =
                 NodeReport.newBuilder()
-                        .putCopies(
+                        .putReplicas(
                                 Assignments.group(partition.build()),
                                 ReplicaReport.newBuilder().setIsOpen(true).build())
                         .build();
@@ -55,9 +55,9 @@ final class VoterStepTest {
     @Test
     void aMoveAdmitsAndAddsTheNewReplicaBeforeItRemovesTheOldOne() {
         assertThat(next()).isEmpty();
-        partition.getCopiesBuilder(2).setIsLeaving(true);
+        partition.getReplicasBuilder(2).setIsLeaving(true);
         ReplicaEntry.Builder added =
-                partition.addCopiesBuilder().setNode("d").setPhase(Phase.PHASE_FENCED);
+                partition.addReplicasBuilder().setNode("d").setPhase(Phase.PHASE_FENCED);
         assertThat(next()).isEmpty();
 
         added.setTicket(7);
@@ -72,7 +72,7 @@ final class VoterStepTest {
     @Test
     void waitsForAJoiningReplicaThatIsDownUntilItsMoveIsWithdrawn() {
         ReplicaEntry.Builder added =
-                partition.addCopiesBuilder().setNode("d").setPhase(Phase.PHASE_JOINING);
+                partition.addReplicasBuilder().setNode("d").setPhase(Phase.PHASE_JOINING);
         down.add("d");
         assertThat(next()).isEmpty();
 
@@ -83,7 +83,7 @@ final class VoterStepTest {
     @Test
     void aRebalanceKeepsAReplicaUntilThreeOthersAreInSync() {
         addVoter("d");
-        partition.getCopiesBuilder(2).setIsLeaving(true).setAwaitsSync(true);
+        partition.getReplicasBuilder(2).setIsLeaving(true).setAwaitsSync(true);
         down.add("d");
         assertThat(next()).isEmpty();
 
@@ -97,14 +97,14 @@ final class VoterStepTest {
     void addsAVoterAgainUntilItsFormerAddressIsGone() {
         voters.add(new ClusterNode("b", "former:1", "former:2"));
 
-        assertThat(next()).contains(new VoterStep.Add(partition.getCopies(1), node("b")));
+        assertThat(next()).contains(new VoterStep.Add(partition.getReplicas(1), node("b")));
     }
 
     @Test
     void removesADeadVoterFirstAndNoVoterThatTheMajorityNeeds() {
         List.of("d", "e").forEach(this::addVoter);
-        partition.getCopiesBuilder(0).setIsLeaving(true);
-        partition.getCopiesBuilder(1).setIsLeaving(true);
+        partition.getReplicasBuilder(0).setIsLeaving(true);
+        partition.getReplicasBuilder(1).setIsLeaving(true);
         down.add("b");
         assertThat(next()).contains(new VoterStep.Remove("b"));
 

@@ -103,7 +103,7 @@ final class GroupStoreTest {
 
     private void reset(String name) {
         store.reset(
-                GroupReset.newBuilder().setGroup(name).setLog(FIRST).setOffset(3).build(),
+                GroupReset.newBuilder().setGroup(name).setPartition(FIRST).setOffset(3).build(),
                 deadline());
     }
 

@@ -46,7 +46,7 @@ final class ExplicitAssignmentTest {
     // A replica that leaves is in upper case.
     private static String nodes(PartitionEntry partition) {
         StringBuilder all = new StringBuilder();
-        for (ReplicaEntry replica : partition.getCopiesList()) {
+        for (ReplicaEntry replica : partition.getReplicasList()) {
             char node = replica.getNode().charAt(0);
             all.append(replica.getIsLeaving() ? Character.toUpperCase(node) : node);
         }
@@ -89,7 +89,7 @@ final class ExplicitAssignmentTest {
         PartitionEntry after = on(target).reassigned(original, placement);
 
         assertThat(nodes(after)).isEqualTo(moving);
-        assertThat(after.getCopiesList())
+        assertThat(after.getReplicasList())
                 .allMatch(one -> one.getAwaitsSync() == one.getIsLeaving());
         assertThat(on(target).reassigned(after, placement)).isEqualTo(after);
     }
@@ -130,7 +130,7 @@ final class ExplicitAssignmentTest {
     void aCreationMovesThePartitionsThatItAdopts() {
         var all =
                 CatalogueState.newBuilder()
-                        .putLogs("t", original.toBuilder().setIsImplicit(true).build());
+                        .putPartitions("t", original.toBuilder().setIsImplicit(true).build());
 
         List<PartitionEntry> after =
                 TestTopics.adopt(placement(all.build()), "t", on("dab"), on("fed"));
@@ -143,7 +143,7 @@ final class ExplicitAssignmentTest {
         String name = "__consumer_offsets";
         var all =
                 CatalogueState.newBuilder()
-                        .putLogs(name, original.toBuilder().setName(name).build());
+                        .putPartitions(name, original.toBuilder().setName(name).build());
 
         List<PartitionEntry> after = TestTopics.add(placement(all.build()), name, 1, 2, on("fed"));
 

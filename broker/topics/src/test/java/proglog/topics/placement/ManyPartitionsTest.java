@@ -63,12 +63,12 @@ final class ManyPartitionsTest {
     @Test
     void theTalliesOfADraftAreThoseOfItsCatalogue() {
         Placement placement = placement(created(created(EMPTY, "wide", 2000), "narrow", 7));
-        for (PartitionEntry partition : placement.all().getLogsMap().values()) {
+        for (PartitionEntry partition : placement.all().getPartitionsMap().values()) {
             placement = placement.with(placement.leftBy(partition, "n0"));
         }
 
         Draft counted = placement(placement.all()).draft();
-        PartitionEntry one = placement.all().getLogsOrThrow("wide:5");
+        PartitionEntry one = placement.all().getPartitionsOrThrow("wide:5");
         for (ClusterNode each : NODES) {
             String node = each.name();
             assertThat(placement.replicasOn(node)).isEqualTo(counted.replicasOn(node));

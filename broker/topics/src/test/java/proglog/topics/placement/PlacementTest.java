@@ -43,19 +43,19 @@ final class PlacementTest {
     }
 
     private PartitionEntry create(int nodes) {
-        int id = all.getLogsCount();
+        int id = all.getPartitionsCount();
         PartitionEntry partition =
                 new Founding(placement(nodes))
                         .of(
                                 PartitionEntry.newBuilder().setName("log" + id).setId(id).build(),
                                 0,
                                 1);
-        all.putLogs(partition.getName(), partition);
+        all.putPartitions(partition.getName(), partition);
         return partition;
     }
 
     private static List<String> nodes(PartitionEntry partition) {
-        return partition.getCopiesList().stream().map(ReplicaEntry::getNode).toList();
+        return partition.getReplicasList().stream().map(ReplicaEntry::getNode).toList();
     }
 
     @ParameterizedTest
@@ -66,7 +66,7 @@ final class PlacementTest {
         assertThat(IntStream.range(0, nodes).mapToLong(i -> placement(nodes).replicasOn("n" + i)))
                 .containsOnly(30L);
         var led =
-                all.getLogsMap().values().stream()
+                all.getPartitionsMap().values().stream()
                         .collect(
                                 Collectors.groupingBy(
                                         partition -> nodes(partition).getFirst(),
@@ -139,7 +139,7 @@ final class PlacementTest {
     }
 
     private static List<String> staying(PartitionEntry partition) {
-        return partition.getCopiesList().stream()
+        return partition.getReplicasList().stream()
                 .filter(replica -> !replica.getIsLeaving())
                 .map(ReplicaEntry::getNode)
                 .sorted()

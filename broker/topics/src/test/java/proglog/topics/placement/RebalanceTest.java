@@ -35,20 +35,23 @@ final class RebalanceTest {
 
     RebalanceTest() {
         for (String node : List.of("a", "b", "c", "d")) {
-            nodes.put(node, NodeReport.newBuilder().setMaxCopies(9).setSpareBytes(1L << 40));
+            nodes.put(node, NodeReport.newBuilder().setMaxReplicas(9).setSpareBytes(1L << 40));
         }
         for (int id = 0; id < 4; id++) {
             PartitionEntry.Builder partition =
                     PartitionEntry.newBuilder().setName("log" + id).setId(id);
             List.of("a", "b", "c")
                     .forEach(node ->
-                            partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_VOTER));
+                            partition
+                                    .addReplicasBuilder()
+                                    .setNode(node)
+                                    .setPhase(Phase.PHASE_VOTER));
             put(partition.build());
         }
     }
 
     private void put(PartitionEntry partition) {
-        all.putLogs(partition.getName(), partition);
+        all.putPartitions(partition.getName(), partition);
     }
 
     private NodeReport.Builder node(String name) {
@@ -58,14 +61,14 @@ final class RebalanceTest {
     // The first voter that is up leads.
     private NodeReport report(String node) {
         NodeReport.Builder report = node(node).clone();
-        for (PartitionEntry partition : all.getLogsMap().values()) {
+        for (PartitionEntry partition : all.getPartitionsMap().values()) {
             Optional<String> leader =
-                    partition.getCopiesList().stream()
+                    partition.getReplicasList().stream()
                             .filter(Assignments::votes)
                             .map(ReplicaEntry::getNode)
                             .filter(nodes::containsKey)
                             .findFirst();
-            report.putCopies(
+            report.putReplicas(
                     Assignments.group(partition),
                     ReplicaReport.newBuilder()
                             .setIsOpen(true)
@@ -111,7 +114,7 @@ final class RebalanceTest {
 
     private void complete(Move move) {
         PartitionEntry partition =
-                Assignments.without(all.getLogsOrThrow(move.getLog()), move.getFrom());
+                Assignments.without(all.getPartitionsOrThrow(move.getLog()), move.getFrom());
         put(
                 Assignments.with(
                         partition, move.getTo(), replica -> replica.setPhase(Phase.PHASE_VOTER)));
@@ -122,7 +125,7 @@ final class RebalanceTest {
         Move first = begin(rebalance(), 2);
         Move second = begin(rebalance(), 2);
         assertThat(rebalance().next(2)).isEmpty();
-        assertThat(Assignments.on(all.getLogsOrThrow(first.getLog()), first.getFrom()))
+        assertThat(Assignments.on(all.getPartitionsOrThrow(first.getLog()), first.getFrom()))
                 .hasValueSatisfying(replica -> assertThat(replica.getAwaitsSync()).isTrue());
 
         List.of(first, second).forEach(this::complete);
@@ -149,7 +152,7 @@ final class RebalanceTest {
 
     @Test
     void aReplicaThatIsRebuiltIsProgressAndNoObstacle() {
-        for (PartitionEntry partition : List.copyOf(all.getLogsMap().values())) {
+        for (PartitionEntry partition : List.copyOf(all.getPartitionsMap().values())) {
             put(Assignments.with(partition, "c", replica -> replica.setPhase(Phase.PHASE_JOINING)));
         }
         lagging.add("c");
@@ -172,7 +175,7 @@ final class RebalanceTest {
     @Test
     void rejectsWhatWouldLeaveTooFewNodesOrTooLittleRoom() {
         assertThatThrownBy(() -> rebalance("a", "b")).hasMessageContaining("only 2 of the nodes");
-        node("d").setMaxCopies(3);
+        node("d").setMaxReplicas(3);
         assertThatThrownBy(() -> rebalance("a")).hasMessageContaining("no room");
     }
 
@@ -181,7 +184,7 @@ final class RebalanceTest {
         zones = Map.of("a", "x", "b", "x", "c", "y", "d", "z");
         assertThat(rebalance().describe().getLackingZonesList()).isEmpty();
 
-        node("d").setMaxCopies(1);
+        node("d").setMaxReplicas(1);
 
         assertThat(rebalance().describe().getLackingZonesList()).hasSize(3);
         assertThat(rebalance("d").describe().getLackingZonesList()).as("two zones").isEmpty();
@@ -215,7 +218,7 @@ final class RebalanceTest {
         var response = Cancellation.describe(all.build(), after, reports());
         assertThat(response.getUndoneList()).containsExactly(undone);
         assertThat(response.getMovingList()).containsExactly(needed.getLog());
-        assertThat(Assignments.staying(after.getLogsOrThrow(undone.getLog())))
+        assertThat(Assignments.staying(after.getPartitionsOrThrow(undone.getLog())))
                 .map(ReplicaEntry::getNode)
                 .containsExactlyInAnyOrder("a", "b", "c");
         all.mergeFrom(after);

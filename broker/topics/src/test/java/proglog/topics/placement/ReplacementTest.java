@@ -29,13 +29,13 @@ final class ReplacementTest {
     private final Set<String> draining = new HashSet<>();
 
     private PartitionEntry create(String... nodes) {
-        int id = all.getLogsCount();
+        int id = all.getPartitionsCount();
         PartitionEntry.Builder partition =
                 PartitionEntry.newBuilder().setName("log" + id).setId(id);
         for (String node : nodes) {
-            partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_VOTER);
+            partition.addReplicasBuilder().setNode(node).setPhase(Phase.PHASE_VOTER);
         }
-        all.putLogs(partition.getName(), partition.build());
+        all.putPartitions(partition.getName(), partition.build());
         return partition.build();
     }
 
@@ -48,9 +48,9 @@ final class ReplacementTest {
                         .setLeads(node.equals("a1"))
                         .setBytes(GIB)
                         .build();
-        all.getLogsMap().values().stream()
+        all.getPartitionsMap().values().stream()
                 .filter(partition -> Assignments.on(partition, node).isPresent())
-                .forEach(partition -> report.putCopies(Assignments.group(partition), replica));
+                .forEach(partition -> report.putReplicas(Assignments.group(partition), replica));
         return report.build();
     }
 
@@ -78,7 +78,7 @@ final class ReplacementTest {
     }
 
     private static long replicasOn(String node, Replacement replacement) {
-        return replacement.after().getLogsMap().values().stream()
+        return replacement.after().getPartitionsMap().values().stream()
                 .filter(partition -> staying(partition).contains(node))
                 .count();
     }

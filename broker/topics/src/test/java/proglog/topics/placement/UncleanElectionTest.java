@@ -29,16 +29,16 @@ final class UncleanElectionTest {
         Map<String, NodeReport> reports = new HashMap<>();
         for (String replica : description.split(" ", -1)) {
             String[] parts = replica.split(":", -1);
-            String node = Character.toString('a' + partition.getCopiesCount());
+            String node = Character.toString('a' + partition.getReplicasCount());
             partition
-                    .addCopiesBuilder()
+                    .addReplicasBuilder()
                     .setNode(node)
                     .setTicket(7)
                     .setPhase(Phase.valueOf("PHASE_" + parts[0]));
             if (!parts[1].equals("down")) {
                 String group = Assignments.group(partition.build());
                 reports.put(
-                        node, NodeReport.newBuilder().putCopies(group, report(parts[1])).build());
+                        node, NodeReport.newBuilder().putReplicas(group, report(parts[1])).build());
             }
         }
         return new ReplicaSet(partition.build(), node -> Optional.ofNullable(reports.get(node)));
@@ -75,7 +75,7 @@ final class UncleanElectionTest {
         PartitionEntry after = new UncleanElection(replicas).recovered(1);
 
         assertThat(after.getGeneration()).isEqualTo(2);
-        assertThat(after.getCopiesList())
+        assertThat(after.getReplicasList())
                 .containsExactly(
                         ReplicaEntry.newBuilder()
                                 .setNode(seed)

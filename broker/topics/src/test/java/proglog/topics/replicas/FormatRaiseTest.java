@@ -53,8 +53,8 @@ final class FormatRaiseTest {
         String address = node.context.config().self().raftAddress();
         PartitionEntry.Builder partition = PartitionEntry.newBuilder().setName("t").setId(7);
         partition.addFoundersBuilder().setName("a").setRaftAddr(address).setRpcAddr(address);
-        partition.addCopiesBuilder().setNode("a").setPhase(Phase.PHASE_FOUNDER);
-        partition.addCopiesBuilder().setNode("gone").setPhase(Phase.PHASE_FOUNDER);
+        partition.addReplicasBuilder().setNode("a").setPhase(Phase.PHASE_FOUNDER);
+        partition.addReplicasBuilder().setNode("gone").setPhase(Phase.PHASE_FOUNDER);
         node.commit(
                 Catalogue.command(Change.newBuilder().addPut(partition).setPlacement(0).build()));
         return node.current(partition.build());

@@ -40,7 +40,7 @@ final class ReassignmentsTest {
     }
 
     private List<String> staying() {
-        return node.current(partition).getCopiesList().stream()
+        return node.current(partition).getReplicasList().stream()
                 .filter(replica -> !replica.getIsLeaving())
                 .map(ReplicaEntry::getNode)
                 .toList();
@@ -64,7 +64,7 @@ final class ReassignmentsTest {
         PartitionEntry small = node.create(2, "a");
 
         try (var _ = node.start(Duration.ZERO)) {
-            ScriptedNode.await(() -> node.current(small).getCopiesCount() == 2);
+            ScriptedNode.await(() -> node.current(small).getReplicasCount() == 2);
         }
 
         assertThat(staying()).containsExactly("b", "dead");

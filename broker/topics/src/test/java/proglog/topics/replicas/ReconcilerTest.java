@@ -64,7 +64,7 @@ final class ReconcilerTest {
         String group = Assignments.group(partition);
         ScriptedNode.await(() ->
                 reconciler.open(partition).isPresent()
-                        && report().getCopiesOrDefault(group, ReplicaReport.getDefaultInstance())
+                        && report().getReplicasOrDefault(group, ReplicaReport.getDefaultInstance())
                                 .getIsOpen());
         return reconciler.open(partition).orElseThrow();
     }
@@ -84,7 +84,7 @@ final class ReconcilerTest {
         Replica replica = open(own);
 
         assertThat(reconciler.replicas()).containsExactly(replica);
-        assertThat(report().getCopiesMap()).containsOnlyKeys(replica.group());
+        assertThat(report().getReplicasMap()).containsOnlyKeys(replica.group());
         assertThat(reconciler.open(Catalogue.seeded(own, "a"))).as("a later generation").isEmpty();
     }
 
@@ -175,7 +175,7 @@ final class ReconcilerTest {
 
         assertThat(reconciler.open(first)).isEmpty();
         ScriptedNode.await(
-                () -> report().getCopiesOrThrow(replica.group()).getProblem().contains("its id"));
+                () -> report().getReplicasOrThrow(replica.group()).getProblem().contains("its id"));
         assertThat(reconciler.replicas()).isEmpty();
 
         node.delete(twin);
@@ -219,7 +219,8 @@ final class ReconcilerTest {
         node.change(partition, now -> Assignments.with(now, "a", replica -> replica.setNode("b")));
         ScriptedNode.await(() -> Files.notExists(files(1)));
 
-        node.change(partition, now -> now.toBuilder().addCopies(partition.getCopies(0)).build());
+        node.change(
+                partition, now -> now.toBuilder().addReplicas(partition.getReplicas(0)).build());
         assertThat(open(partition)).isNotSameAs(first);
     }
 
@@ -227,7 +228,7 @@ final class ReconcilerTest {
     void aNewReplicaIsReportedWhileItWaitsForItsTurnToWrite() {
         node.link.post(new NodeEvent.FilesPaused(true));
         PartitionEntry partition = node.create(1, "a");
-        ScriptedNode.await(() -> report().containsCopies(Assignments.group(partition)));
+        ScriptedNode.await(() -> report().containsReplicas(Assignments.group(partition)));
         assertThat(files(1)).doesNotExist();
 
         node.link.post(new NodeEvent.FilesPaused(false));
@@ -243,7 +244,7 @@ final class ReconcilerTest {
         PartitionEntry claimed = node.context.catalogue().current(partition).orElseThrow();
         ReplicaFiles lost = ReplicaFiles.of(directory, 1);
         lost.delete();
-        Step.Open step = new Step.Open(claimed, claimed.getCopies(0), false);
+        Step.Open step = new Step.Open(claimed, claimed.getReplicas(0), false);
 
         assertThatThrownBy(() -> new FileSteps(node.context, lost).open(step, new OpenReplicas()))
                 .hasMessage("its files have changed since they were inspected");

@@ -210,7 +210,7 @@ final class ReplicaLifecycleTest {
     @Test
     void deletesItsFilesWhenTheReplicaHasMovedAway() {
         openWithARecord();
-        node.change(partition, now -> now.toBuilder().removeCopies(0).build());
+        node.change(partition, now -> now.toBuilder().removeReplicas(0).build());
         runUntil(this::hasNoFiles);
 
         assertThat(ReplicaFiles.root(directory)).isEmptyDirectory();

@@ -166,7 +166,7 @@ public final class ScriptedNode {
                 PartitionEntry.newBuilder().setName("log" + id).setId(id);
         partition.addFoundersBuilder().setName("a").setRaftAddr(address).setRpcAddr(address);
         for (String node : nodes) {
-            partition.addCopiesBuilder().setNode(node).setPhase(Phase.PHASE_FOUNDER);
+            partition.addReplicasBuilder().setNode(node).setPhase(Phase.PHASE_FOUNDER);
         }
         commit(Change.newBuilder().addPut(partition));
         return current(partition.build());
@@ -212,8 +212,8 @@ public final class ScriptedNode {
                 Optional.of(
                         NodeReport.newBuilder()
                                 .setFormat(format)
-                                .setMaxCopies(10)
-                                .putCopies(Assignments.group(partition), replica)
+                                .setMaxReplicas(10)
+                                .putReplicas(Assignments.group(partition), replica)
                                 .build());
         context.reports().poll();
     }

@@ -80,7 +80,7 @@ final class StaleViewTest {
     private static void addLeaving(
             ScriptedNode node, PartitionEntry partition, String on, Phase phase) {
         var replica = ReplicaEntry.newBuilder().setNode(on).setPhase(phase).setIsLeaving(true);
-        node.change(partition, now -> now.toBuilder().addCopies(replica).build());
+        node.change(partition, now -> now.toBuilder().addReplicas(replica).build());
     }
 
     private static List<String> nodes(ScriptedNode node, PartitionEntry partition) {
@@ -119,7 +119,7 @@ final class StaleViewTest {
             assertThat(
                             running.reconciler()
                                     .report(detailed)
-                                    .getCopiesOrThrow(replica.group())
+                                    .getReplicasOrThrow(replica.group())
                                     .getNext())
                     .isZero();
 
@@ -128,7 +128,7 @@ final class StaleViewTest {
             ScriptedNode.await(() ->
                     running.reconciler()
                                     .report(detailed)
-                                    .getCopiesOrThrow(replica.group())
+                                    .getReplicasOrThrow(replica.group())
                                     .getNext()
                             == 1);
         }
