@@ -19,7 +19,6 @@
     <!-- -Ppit; docs/development/mutations.md has the reasons -->
     <pit.excludedClasses>*.v1.*,*.Main,*.ClusterService,*.StallWatch,*.PartitionCall,*.PartitionCall$*,*.Topic,*.TopicConsumer,*.TopicProducer,*.PartitionReader</pit.excludedClasses>
     <pit.score>85</pit.score>
-    <pit.excludedTests>none</pit.excludedTests>
   </properties>
 
   <dependencies>

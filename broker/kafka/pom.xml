@@ -17,8 +17,9 @@
 
   <properties>
     <tests.host>ch10-deploy</tests.host>
-    <pit.classes>*.AbsentGroups,*.Assignor,*.Backlog,*.Bindings,*.Caller,*.ClassicMembers,*.ClassicPayloads,*.CommitFence,*.ConsumerGroup,*.ConsumerGroup$*,*.Coordinator,*.Coordinator$*,*.Denial,*.Departures,*.EpochGroup,*.EpochGroups,*.EpochMember,*.GreatestTimestamp,*.GroupDeletions,*.GroupEviction,*.GroupExpiry,*.GroupRemoval,*.GroupRoom,*.GroupRoom$*,*.GroupSetting,*.GroupSummaries,*.GroupSweep,*.Handover,*.Heartbeat,*.KnownTopics,*.MemberState,*.MemoryPool,*.MemoryPool$*,*.Migration,*.Migration$*,*.Operations,*.PartitionKey,*.Patterns,*.Patterns$*,*.ProducedBatch,*.Reauthorization,*.Seat,*.StaticMembers,*.Target,*.TopicLayout,*.TopicLayout$*,*.UniformAssignment,*.UniformAssignment$*</pit.classes>
-    <pit.excludedClasses>*.CommitsApi,*.EpochGroupsApi,*.FindCoordinatorApi,*.GroupSource,*.GroupsApi,*.GrowthNotices,*.LateRequests,*.ListGroupsApi,*.OffsetFetchApi,*.TransactionAdminApi,*.TransactionOffsetsApi,*.TransactionsApi</pit.excludedClasses>
+    <!-- -Ppit; docs/development/mutations.md has the reasons -->
+    <pit.classes>proglog.kafka.groups.*,proglog.kafka.transactions.*,*.Backlog,*.Bindings,*.Caller,*.Denial,*.GreatestTimestamp,*.MemoryPool,*.MemoryPool$*,*.Operations,*.ProducedBatch,*.Reauthorization</pit.classes>
+    <pit.excludedClasses>*Api,*Api$*,*.GroupSource*,*.GrowthNotices*,*.LateRequests*</pit.excludedClasses>
     <pit.score>85</pit.score>
     <pit.processes>4</pit.processes>
     <pit.excludedTests>*ConnectionTest,*LoginTest,*ReauthorizationTest</pit.excludedTests>

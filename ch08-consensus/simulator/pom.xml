@@ -15,6 +15,12 @@
   <name>Proglog 8: the simulator</name>
   <description>Runs servers of Raft through faults that a seed chooses, and tells the story of a failure.</description>
 
+  <properties>
+    <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
+    <!-- -Ppit; docs/development/mutations.md has the reasons -->
+    <pit.excludedClasses>proglog.*</pit.excludedClasses>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.proglog</groupId>

@@ -135,7 +135,7 @@ record NodeJars(Path directory) {
         // The child runs only the kit's own jars, and verifying them takes an eighth of its start.
         command.add("-XX:-BytecodeVerificationRemote");
         command.addAll(List.of("-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8"));
-        // Our own jars come first, and the wildcard keeps the line short enough for Windows.
+        // The chapters' jars come first, and the wildcard keeps the line short for Windows.
         String classPath =
                 Stream.concat(
                                 jars().stream().filter(name -> name.matches("ch\\d.*")),

@@ -119,9 +119,7 @@ record CourseLibrary(
                 // So that a debugger can step into the checks.
                 List<Path> sources =
                         Module.withNeeds(root, MODULE).stream()
-                                .flatMap(module ->
-                                        Folders.list(root.resolve(module.name(), "src/main"))
-                                                .stream())
+                                .map(module -> root.resolve(module.name(), "src/main/java"))
                                 .toList();
                 write(folder.resolve(base + "-sources.jar"), zipped(sources, ".java"));
                 write(

@@ -148,12 +148,9 @@ final class LibraryBuild {
         List<Path> folders = new ArrayList<>(List.of(written.resolve(Protoc.FOLDER)));
         folders.add(root.resolve("course/workbook/src/main/java"));
         SequencedMap<String, String> texts = new LinkedHashMap<>(generated.texts());
-        for (Path main : paths(others, "src/main")) {
-            folders.addAll(Folders.list(main));
-            texts.putAll(
-                    ProjectFiles.read(main, Chapter.name(root, main) + "/")
-                            .named(name -> name.endsWith(".java"))
-                            .texts());
+        for (Path sources : paths(others, "src/main/java")) {
+            folders.add(sources);
+            texts.putAll(ProjectFiles.read(sources, Chapter.name(root, sources) + "/").texts());
         }
         texts.putAll(ProjectFiles.read(root.resolve(RUNNER), RUNNER + "/").texts());
         texts.keySet()

@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,26 +32,12 @@ final class ArchitectureTest {
     private static final JavaClasses BREAKERS =
             new ClassFileImporter().importPackages(BROKEN.root());
 
+    private static final Pattern PACKAGE = Pattern.compile("(?m)^package (.+);");
+    private static final Pattern IMPORT =
+            Pattern.compile("(?m)^import (?:static )?((proglog[a-z\\d.]*)\\.[A-Z]\\w*)");
+
     private static final String REMOVE_ONE =
             "these dependencies lie on a cycle of packages: remove one";
-    private static final String BUILT_OF =
-            "ReplicatedLog is built of this package's released classes";
-
-    /// The dependencies that lie on a cycle, and why each stays: to undo one, a released name would
-    /// have to move, or its class would have to exist twice. This list may only shrink.
-    private static final Map<String, String> RELEASED_CYCLES =
-            Map.ofEntries(
-                    edge("", ".node", "NodeCommand starts a node with NodeWiring"),
-                    edge(".node", "", "NodeWiring.join takes a NodeConfig"),
-                    edge("", ".records", BUILT_OF),
-                    edge(".records", "", "AppliedRecords.mark returns ReadableOffsets"),
-                    edge("", ".routing", BUILT_OF),
-                    edge(".routing", "", "UnforwardedLog.attach takes a LeaderAppender"),
-                    edge(".records", ".routing", "ReadConsistency is made with a LeaderWatch"),
-                    edge(".routing", ".records", "UnforwardedLog is made with AppliedRecords"),
-                    edge("", ".tracing", BUILT_OF),
-                    edge(".routing", ".tracing", "Forwarding is made with ForwardedTraces"),
-                    edge(".tracing", ".routing", "ReplicationSpans.around returns Acknowledged"));
 
     static Stream<String> rules() {
         return PROGLOG.rules().keySet().stream().sorted();
@@ -70,15 +58,51 @@ final class ArchitectureTest {
     }
 
     @Test
-    void packagesHaveNoCyclesButTheReleasedOnes() {
-        Map<String, String> edges = new PackageCycles(OURS).edges();
-        Map<String, String> added = new TreeMap<>(edges);
-        added.keySet().removeAll(RELEASED_CYCLES.keySet());
+    void packagesHaveNoCycles() {
+        assertThat(new PackageCycles(OURS).edges()).as(REMOVE_ONE).isEmpty();
+    }
 
-        assertThat(added).as(REMOVE_ONE).isEmpty();
-        assertThat(edges.keySet())
-                .as("a cycle is gone: delete its lines from RELEASED_CYCLES")
-                .containsAll(RELEASED_CYCLES.keySet());
+    // Class files do not show every use of a constant.
+    @Test
+    void importsKeepTheOrderOfThePackages() throws IOException {
+        Repository repository = Repository.enclosing();
+        List<String> upwards = new ArrayList<>();
+        for (Path file : repository.files()) {
+            if (repository.name(file).matches(".*/src/main/java/proglog/.*(?<!package-info)\\.java")) {
+                upwards.addAll(importsAgainstTheOrder(Files.readString(file)));
+            }
+        }
+
+        assertThat(upwards).as("move what is used further down in the order of Layers").isEmpty();
+    }
+
+    @Test
+    void seesAnImportAgainstTheOrder() {
+        String source =
+                """
+                package proglog.kafka.fetch;
+                import static proglog.kafka.KafkaPort.MAX;
+                import proglog.kafka.admin.Top.Inner;
+                import proglog.kafka.protocol.Wire;
+                """;
+
+        assertThat(importsAgainstTheOrder(source))
+                .containsExactly(
+                        "proglog.kafka.fetch -> proglog.kafka.KafkaPort",
+                        "proglog.kafka.fetch -> proglog.kafka.admin.Top");
+    }
+
+    @Test
+    void seesAUseAgainstTheOrderAndAPackageWithoutAPlace() {
+        ArchRule rule = BROKEN.rule("a module's packages keep their order");
+
+        assertThatThrownBy(() -> rule.check(BREAKERS))
+                .hasMessageContainingAll("protocol.Wire.port>", "kafka.unlisted has no place");
+    }
+
+    @Test
+    void theOrdersNameOnlyPackagesThatExist() {
+        assertThat(PROGLOG.orders()).flatMap(PackageOrder::packages).allMatch(OURS::containPackage);
     }
 
     // No module uses them, so they are not on the class path. A whole build makes them first.
@@ -97,7 +121,7 @@ final class ArchitectureTest {
     void kafkasPortReachesRecordsOnlyThroughPartition() {
         noClasses()
                 .that()
-                .resideInAPackage("proglog.kafka")
+                .resideInAPackage("proglog.kafka..")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(".*\\.(ReplicatedLog|CommandLog|StoredEntry|Batch(View|Command))")
@@ -143,13 +167,21 @@ final class ArchitectureTest {
         assertThat(OURS.containPackage("proglog.consensus.atomix")).isTrue();
         assertThat(OURS.contain("proglog.raft.Raft")).isTrue();
         assertThat(OURS.containPackage("proglog.loadbalance")).isTrue();
+        assertThat(OURS.containPackage("proglog.raft.sim")).isTrue();
         assertThat(OURS.containPackage("proglog.agent")).isTrue();
         assertThat(OURS.containPackage("proglog.examples.onevalue")).isTrue();
         assertThat(OURS.containPackage("proglog.examples.graft")).isTrue();
         assertThat(OURS.containPackage("proglog.examples.kv.store")).isTrue();
     }
 
-    private static Map.Entry<String, String> edge(String from, String to, String reason) {
-        return Map.entry("proglog.consensus%s -> proglog.consensus%s".formatted(from, to), reason);
+    private static List<String> importsAgainstTheOrder(String source) {
+        String own = PACKAGE.matcher(source).results().findFirst().orElseThrow().group(1);
+        return IMPORT.matcher(source)
+                .results()
+                .filter(used ->
+                        PROGLOG.orders().stream()
+                                .anyMatch(order -> order.isUpwards(own, used.group(2))))
+                .map(used -> own + " -> " + used.group(1))
+                .toList();
     }
 }

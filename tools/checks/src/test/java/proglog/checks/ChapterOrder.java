@@ -35,7 +35,7 @@ record ChapterOrder(String root) {
                         below("agent"),
                         below("cli"),
                         below("console"),
-                        below("named"),
+                        below("topics"),
                         below("kafka"))
                 .whereLayer("http")
                 .mayOnlyBeAccessedByLayers("storage", "observability", "deploy")

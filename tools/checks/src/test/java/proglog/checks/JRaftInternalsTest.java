@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The JRaft engine reaches into its libraries from one directory, and by one list.
+/// The JRaft engine reaches into its libraries from one package, and by one list.
 @Tag("rule")
 final class JRaftInternalsTest {
 
     private final Path main =
-            Repository.enclosing().root().resolve("ch08-consensus/engines/jraft/src/main");
+            Repository.enclosing()
+                    .root()
+                    .resolve("ch08-consensus/engines/jraft/src/main/java/proglog/consensus/jraft");
 
     @Test
     void onlyTheListLooksUpMembers() throws IOException {
@@ -26,21 +28,23 @@ final class JRaftInternalsTest {
                         + "|sun\\.misc";
 
         assertThat(sourcesWith(reflection))
-                .containsExactly(Path.of("internals/proglog/consensus/jraft/PrivateMember.java"));
+                .containsExactly(Path.of("internals/PrivateMember.java"));
     }
 
     @Test
-    void onlyOneDirectoryUsesTheListOrTheDisruptor() throws IOException {
+    void onlyOnePackageUsesTheListOrTheDisruptor() throws IOException {
         assertThat(sourcesWith("PrivateMember\\.(?!requireAll)|com\\.lmax|getNestHost"))
                 .isNotEmpty()
-                .allMatch(file -> file.startsWith("internals"), "is in the directory internals");
+                .allMatch(file -> file.startsWith("internals"), "is in the package internals");
     }
 
     private List<Path> sourcesWith(String regex) throws IOException {
         Pattern pattern = Pattern.compile(regex);
         List<Path> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(main)) {
-            for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
+            for (Path file :
+                    files.filter(one -> one.toString().matches(".*(?<!package-info)\\.java"))
+                            .toList()) {
                 if (pattern.matcher(Files.readString(file)).find()) {
                     found.add(main.relativize(file));
                 }

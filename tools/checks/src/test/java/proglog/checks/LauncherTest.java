@@ -355,11 +355,11 @@ final class LauncherTest {
     @ValueSource(
             strings = {
                 "ch03-storage/src/main/java",
-                "ch03-storage/src/main/java",
-                "ch03-storage/src/main/java",
+                "ch03-storage/src/main/resources",
                 "ch03-storage/src/main/java/proglog/storage/cli",
                 "ch01-http-log/src/main/java",
-                "ch08-consensus/engines/jraft/src/main/java"
+                "ch08-consensus/engines/jraft/src/main/java",
+                "ch08-consensus/simulator/src/main/java"
             })
     void buildsOnlyWhatIsMissingOrStale(String sources) throws IOException, InterruptedException {
         Path source =

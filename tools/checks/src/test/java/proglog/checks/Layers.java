@@ -48,6 +48,8 @@ record Layers(String root) {
                 entry("Raft has no thread, socket, clock or file", raftOnlyComputes()),
                 entry("an example is used by no other package", examplesAreLeaves()),
                 entry("a chapter knows only those before it", new ChapterOrder(root).rule()),
+                entry("a module's packages keep their order", packagesKeepTheirOrder()),
+                entry("other modules use only what a module offers", modulesHideTheirParts()),
                 entry("only a chapter's Main wires storage to HTTP", onlyMainWiresStorageToHttp()),
                 entry("only a chapter's Main chooses storage", onlyMainChoosesStorage()),
                 entry("Netty stays at the ends of the wire and in TLS", nettyStaysInTheServers()),
@@ -64,7 +66,7 @@ record Layers(String root) {
                                 "loadbalance",
                                 "cluster",
                                 "logs",
-                                "named",
+                                "topics",
                                 "kafka",
                                 "test",
                                 "agent",
@@ -81,7 +83,7 @@ record Layers(String root) {
                                 "cluster",
                                 "logs",
                                 "loadbalance",
-                                "named",
+                                "topics",
                                 "kafka",
                                 "agent",
                                 "console.v1",
@@ -94,12 +96,12 @@ record Layers(String root) {
                                 "v1",
                                 "loadbalance",
                                 "logs",
-                                "named",
+                                "topics",
                                 "cli",
                                 "bench")),
                 entry(
-                        "messages of the cluster stay in chapter 9 and the named logs",
-                        staysIn(root + ".cluster..", "cluster", "loadbalance", "logs", "named")),
+                        "messages of the cluster stay in chapter 9 and the topics",
+                        staysIn(root + ".cluster..", "cluster", "loadbalance", "logs", "topics")),
                 entry("BouncyCastle makes certificates", staysIn("org.bouncycastle..", "security")),
                 entry("jCasbin decides access", staysIn("org.casbin..", "security")),
                 entry(
@@ -108,7 +110,7 @@ record Layers(String root) {
                                 "io.opentelemetry..",
                                 "observability",
                                 "consensus",
-                                "named",
+                                "topics",
                                 "kafka",
                                 "test",
                                 "agent")),
@@ -134,13 +136,74 @@ record Layers(String root) {
         return Objects.requireNonNull(rules().get(sentence));
     }
 
+    /// Each package may use only those after it.
+    List<PackageOrder> orders() {
+        return List.of(
+                PackageOrder.of(
+                        root + ".topics",
+                        "access replicas decisions placement cluster partition transactions groups"
+                            + " catalogue v1"),
+                PackageOrder.of(
+                        root + ".kafka",
+                        "faults admin transactions groups produce fetch network protocol"),
+                PackageOrder.of(root + ".consensus.jraft", "rpc snapshots log internals threads"),
+                PackageOrder.of(root + ".cli", "local remote dev node terminal"));
+    }
+
+    private ArchRule packagesKeepTheirOrder() {
+        return CompositeArchRule.of(orders().stream().map(PackageOrder::rule).toList());
+    }
+
+    // No package of a module uses its top package, so what is public there is meant for other
+    // modules. Below it, most types are public only for a neighbouring package.
+    private ArchRule modulesHideTheirParts() {
+        return CompositeArchRule.of(
+                List.of(
+                        offers(
+                                "topics",
+                                "v1.*",
+                                "access.(ClusterAcl|Need|Permissions|StoredAccess)",
+                                "catalogue.(BrokerSettings|History|Holder|Holdings|RejectionReason|TopicSetting)",
+                                "cluster.(GroupLag|PartitionFigures)",
+                                "groups.(GroupStore|OffsetsRetention)",
+                                "partition.(ActiveProducer|FirstBatches|KafkaBatch|Partition|ProducerRejection|Stamp)",
+                                "transactions.(Committed|PartitionTransactions)"),
+                        offers(
+                                "kafka",
+                                "network.(KafkaListener|KafkaTls|ListenerAddress|UsersFile)"),
+                        offers(
+                                "consensus.jraft",
+                                "snapshots.SnapshotCheck",
+                                "threads.Quiescence")));
+    }
+
+    private ArchRule offers(String module, String... types) {
+        String top = root + "." + module;
+        String offered = "%s\\.(%s)(\\$.*)?".formatted(top, String.join("|", types));
+        return noClasses()
+                .that()
+                .resideOutsideOfPackage(below(module))
+                .should()
+                .dependOnClassesThat(
+                        resideInAPackage(top + ".*..").and(not(nameMatching(offered))));
+    }
+
+    // So do the small packages that all chapters share, and they may use the contract.
     private ArchRule theContractStandsOnTheJdkAlone() {
+        return CompositeArchRule.of(
+                Stream.of(root, below("background"), below("limits"), below("text"))
+                        .map(this::standsOnTheJdkAndTheContract)
+                        .toList());
+    }
+
+    private ArchRule standsOnTheJdkAndTheContract(String place) {
         return classes()
                 .that()
-                .resideInAPackage(root)
+                .resideInAPackage(place)
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage(root, "java..", "org.jspecify..");
+                .resideInAnyPackage(place, root, "java..", "org.jspecify..")
+                .allowEmptyShould(true);
     }
 
     // A package counts with those below it. PackageCycles looks at each by itself.

@@ -2,16 +2,21 @@ package proglog.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// What the POMs say about the modules.
+/// What the POMs say about the modules, and where the modules keep their sources.
 @Tag("rule")
 final class ModulesTest {
 
@@ -70,6 +75,56 @@ final class ModulesTest {
         assertThat(skipped).contains("torture");
         assertThat(values("excludeArtifact", pom(".")))
                 .containsExactlyInAnyOrderElementsOf(skipped);
+    }
+
+    @Test
+    void allMainCodeLiesInSrcMainJava() throws IOException {
+        Repository repository = Repository.enclosing();
+
+        assertThat(repository.files())
+                .map(repository::name)
+                .filteredOn(name -> name.matches(".*/src/main/.*\\.java"))
+                .isNotEmpty()
+                .filteredOn(name -> !name.contains("/src/main/java/"))
+                .as("a module has one source root: give these a package in src/main/java")
+                .isEmpty();
+    }
+
+    // PIT says nothing of a pattern that a move or a rename has left without a class.
+    @ParameterizedTest
+    @CsvSource({"pit.classes, main", "pit.excludedClasses, main", "pit.excludedTests, test"})
+    void eachPatternOfTheMutationTestsMatchesAClass(String property, String sources)
+            throws IOException {
+        List<String> checked = new ArrayList<>();
+        for (Module module : modules()) {
+            for (String patterns : values(property, pom(module.directory()))) {
+                List<String> classes =
+                        classes(root.resolve(module.directory(), "src", sources, "java"));
+                assertThat(patterns.split(","))
+                        .filteredOn(glob -> !glob.equals("*.v1.*")) // generated
+                        .filteredOn(glob -> classes.stream().noneMatch(matcher(glob)))
+                        .as("%s of %s", property, module.directory())
+                        .isEmpty();
+                checked.add(module.artifact());
+            }
+        }
+
+        assertThat(checked).contains("broker-kafka");
+    }
+
+    // A pattern of nested classes counts for their outer class.
+    private static Predicate<String> matcher(String glob) {
+        String outer = glob.replaceFirst("\\$.*", "");
+        return Pattern.compile(outer.replace(".", "\\.").replace("*", ".*")).asMatchPredicate();
+    }
+
+    private static List<String> classes(Path sources) throws IOException {
+        try (Stream<Path> files = Files.walk(sources)) {
+            return files.map(file -> sources.relativize(file).toString())
+                    .filter(name -> name.endsWith(".java"))
+                    .map(name -> name.replace(".java", "").replace(File.separatorChar, '.'))
+                    .toList();
+        }
     }
 
     private List<String> artifacts(String directories) throws IOException {

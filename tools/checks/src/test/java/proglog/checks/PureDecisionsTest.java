@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A node's decisions have no clock, thread, lock, file, socket or random number, and neither has
-/// any method that they reach. They share a package with their driver, so this follows the calls.
+/// any method that they reach. They use classes of other packages, so this follows the calls.
 @Tag("rule")
 final class PureDecisionsTest {
 
@@ -28,7 +28,7 @@ final class PureDecisionsTest {
     private static final Pattern VALUES =
             Pattern.compile(
                     "java\\.(lang|util|util\\.function|util\\.stream)\\.[\\w$]+|\\[.*"
-                            + "|java\\.time\\.Duration|proglog\\.named\\.v1\\.(?!\\w+Grpc).*");
+                            + "|java\\.time\\.Duration|proglog\\.topics\\.v1\\.(?!\\w+Grpc).*");
     private static final Pattern EFFECTS =
             Pattern.compile(
                     "java\\.(lang\\.(Thread|System|Runtime|Process|IO)"
@@ -47,11 +47,11 @@ final class PureDecisionsTest {
     }
 
     @Test
-    void theDecisionsUseOnlyCollectionsAndValues() throws IOException {
-        List<String> files = sources().stream().map(file -> "" + file.getFileName()).toList();
-
-        assertThat(files).contains("NodeCore.java");
-        assertThat(effects(files)).as("leave these to the driver, as an event or action").isEmpty();
+    void theDecisionsUseOnlyCollectionsAndValues() {
+        assertThat(MainClasses.ALL.contain("proglog.topics.decisions.NodeCore")).isTrue();
+        assertThat(effects("proglog.topics.decisions."))
+                .as("leave these to the driver, as an event or action")
+                .isEmpty();
     }
 
     @Test
@@ -63,7 +63,7 @@ final class PureDecisionsTest {
 
     @Test
     void seesEachEffectOfTheDriverAlsoBehindOtherClasses() {
-        assertThat(String.join("\n", effects(List.of("Reconciler.java"))))
+        assertThat(String.join("\n", effects("proglog.topics.replicas.Reconciler")))
                 .contains(
                         "java.lang.System.nanoTime()",
                         "java.lang.Thread.sleep(",
@@ -74,11 +74,11 @@ final class PureDecisionsTest {
                         "org.slf4j.");
     }
 
-    private static Set<String> effects(List<String> files) {
+    // Of the classes whose names begin with `prefix`.
+    private static Set<String> effects(String prefix) {
         Deque<JavaCodeUnit> open = new ArrayDeque<>();
         for (JavaClass type : MainClasses.ALL) {
-            if (type.getPackageName().equals("proglog.named")
-                    && files.contains(type.getSourceCodeLocation().getSourceFileName())) {
+            if (type.getName().startsWith(prefix)) {
                 open.addAll(type.getCodeUnits());
             }
         }

@@ -135,7 +135,8 @@ public record Checkout(Path root) {
         }
     }
 
-    /// What `module` was compiled to, and its libraries. Our own jars come first: see [Jvm#jars].
+    /// What `module` was compiled to, and its libraries. The chapters' jars come first: see
+    /// [Jvm#jars].
     String classPath(String module) {
         Path target = root.resolve(module).resolve("target");
         Path libraries = target.resolve("lib");

@@ -64,9 +64,9 @@ public record Jvm(Machine machine, Path flags) {
         return plan.and(List.of("-cp", classPath, "proglog.cli.Main")).and(arguments);
     }
 
-    /// The jars in `folder`, in the order of a class path. Ours come first, because the engine
-    /// `jraft` has newer versions of a library's classes. Chapter 10 is the very first, because
-    /// each chapter has a `logback.xml`, and the first one counts.
+    /// The jars in `folder`, in the order of a class path. The chapters' come first, because the
+    /// engine `jraft` has newer versions of a library's classes. Chapter 10 is the very first,
+    /// because each chapter has a `logback.xml`, and the first one counts.
     static List<String> jars(Path folder) {
         List<String> jars = new ArrayList<>();
         int ofChapter10 = 0;

@@ -147,10 +147,11 @@ record TestClass(Module module, String name, Set<String> tags, boolean isExterna
         return word.equals(name) || word.equals(simpleName());
     }
 
-    /// Whether `word` names its module, or the chapter whose stage it tests.
+    /// Whether `word` names its module, or the chapter whose stage or simulator it tests.
     boolean belongsTo(String word) {
         Matcher stage = STAGE.matcher(simpleName());
         return module.isCalled(word)
+                || (module.isCalled("simulator") && word.matches("ch08(-consensus)?"))
                 || (stage.matches() && word.matches("ch0?" + stage.group(1) + "(-[^/]*)?"));
     }
 

@@ -38,6 +38,16 @@ final class OptionsTest {
     }
 
     @Test
+    void theSimulatorIsTestedWithChapter8() {
+        Module simulator = new Module(Path.of("root"), "ch08-consensus/simulator");
+        TestClass test = new TestClass(simulator, "proglog.raft.sim.LadderTest", Set.of(), false);
+
+        assertThat(simulator.isCourse()).isTrue();
+        assertThat(List.of("ch08", "ch08-consensus", "simulator")).allMatch(test::belongsTo);
+        assertThat(List.of("ch09", "jraft")).noneMatch(test::belongsTo);
+    }
+
+    @Test
     void theCourseNeedsOnlyAJdkAndTheRestHasAllElse() {
         Module chapter = new Module(Path.of("root"), "ch03-storage");
         Module tool = new Module(Path.of("root"), "torture");

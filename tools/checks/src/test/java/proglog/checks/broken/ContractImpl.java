@@ -10,6 +10,7 @@ import org.bouncycastle.asn1.ASN1Integer;
 import org.casbin.jcasbin.main.Enforcer;
 import proglog.checks.broken.cluster.Servers;
 import proglog.checks.broken.http.Server;
+import proglog.checks.broken.kafka.protocol.Wire;
 import proglog.checks.broken.v1.Message;
 import tools.jackson.databind.ObjectMapper;
 
@@ -19,6 +20,7 @@ public record ContractImpl(
         Server server,
         Message message,
         Servers servers,
+        Wire wire,
         ByteBuf buffer,
         ObjectMapper mapper,
         Status status,

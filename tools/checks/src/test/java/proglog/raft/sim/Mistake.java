@@ -19,12 +19,8 @@ import java.util.stream.Stream;
 /// @param method its text
 record Mistake(String name, String type, List<String> breaks, String method) {
 
-    private static final Path CHAPTER = Path.of("../../ch08-consensus");
+    private static final Path SOURCES = Path.of("../../ch08-consensus/src/main/java/proglog/raft");
     private static final Path FOLDER = Path.of("src/test/resources/proglog/raft/mistakes");
-    private static final List<Path> SOURCES =
-            List.of(
-                    CHAPTER.resolve("src/main/java/proglog/raft"),
-                    CHAPTER.resolve("src/main/support/proglog/raft"));
     private static final Pattern FORM =
             Pattern.compile("// breaks: (.+)\n// in: (\\w+)\n([^{]+\\{(?s:.*))");
 
@@ -42,13 +38,7 @@ record Mistake(String name, String type, List<String> breaks, String method) {
 
     /// The source of the class with this method in the place of the right one.
     String source() {
-        String source =
-                text(
-                        SOURCES.stream()
-                                .map(folder -> folder.resolve(type + ".java"))
-                                .filter(Files::exists)
-                                .findFirst()
-                                .orElseThrow());
+        String source = text(SOURCES.resolve(type + ".java"));
         String head = method.substring(0, method.indexOf('{'));
         String anyLayout =
                 Stream.of(head.split("\\s+"))

@@ -89,7 +89,12 @@ final class MistakesTest {
 
         RaftLoader(Path folder) throws IOException {
             super(
-                    new URL[] {folder.toUri().toURL(), place(Raft.class), place(MistakeHunt.class)},
+                    new URL[] {
+                        folder.toUri().toURL(),
+                        place(Raft.class),
+                        place(SeedRange.class),
+                        place(MistakeHunt.class)
+                    },
                     MistakesTest.class.getClassLoader());
         }
 
