@@ -100,7 +100,7 @@ public final class JRaftConsensus<R> extends Quiescence.Member implements Consen
             StateMachine<R> machine)
             throws IOException {
         JRaftNode raft =
-                JRaftNode.open(
+                NodeOpener.open(
                         config,
                         network,
                         resources,

@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -28,14 +27,11 @@ import proglog.LogUnavailableException;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.Leadership;
-import proglog.consensus.Measure;
 import proglog.consensus.PeerNetwork;
-import proglog.consensus.engine.DirectoryOwner;
 import proglog.consensus.engine.PendingRequests;
 import proglog.consensus.engine.Watchdog;
 import proglog.consensus.jraft.internals.CallbackPool;
 import proglog.consensus.jraft.internals.LockedNode;
-import proglog.consensus.jraft.internals.PrivateMember;
 import proglog.consensus.jraft.log.RaftLog;
 import proglog.consensus.jraft.rpc.CommitIndexNotifier;
 import proglog.consensus.jraft.rpc.CommitMark;
@@ -51,10 +47,8 @@ import proglog.consensus.jraft.snapshots.SnapshotLinks;
 import proglog.consensus.jraft.threads.GroupThreads;
 import proglog.consensus.jraft.threads.ProposalGate;
 import proglog.consensus.jraft.threads.Quiescence;
-import proglog.storage.DurableFiles;
 
-/// A JRaft node with its log, its votes and its connections, which it opens and closes in order.
-/// Thread-safe.
+/// A JRaft node with its log, its votes and its connections, which it closes in order. Thread-safe.
 final class JRaftNode implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(JRaftNode.class);
@@ -84,7 +78,8 @@ final class JRaftNode implements AutoCloseable {
     private volatile Optional<Watchdog> watchdog = Optional.empty(); // the latest of guard
     private final List<Runnable> activities = new CopyOnWriteArrayList<>(); // what ends them
 
-    private JRaftNode(
+    /// See [NodeOpener].
+    JRaftNode(
             LockedNode node,
             JRaftOptions options,
             PeerNetwork network,
@@ -128,52 +123,11 @@ final class JRaftNode implements AutoCloseable {
         var _ = failure().thenRun(quiescence()::wake);
     }
 
-    /// Opens the node's files. The node joins its Raft group after [#start].
-    ///
-    /// @param foundedAt see [JRaftGroups#founder]
-    static JRaftNode open(
-            ConsensusConfig config,
-            PeerNetwork network,
-            GroupResources resources,
-            Optional<String> foundedAt,
-            Function<Bytes, Measure> measure)
-            throws IOException {
-        JRaftOptions.setSystemProperties();
-        PrivateMember.requireAll();
-        PeerId self = JRaftOptions.peer(config.self());
-        if (foundedAt.isEmpty() || DirectoryOwner.isWritten(config.directory())) {
-            new DirectoryOwner(network.clusterId(), config.self().name()).claim(config.directory());
-        }
-        if (!resources.isShared()) { // a killed `recover` may have renamed the owner's file
-            DurableFiles.syncDirectory(config.directory());
-        }
-        RaftLog log = LogOpener.open(config, resources.isShared(), measure);
-        try {
-            JRaftOptions options = JRaftOptions.of(config, network, resources, log);
-            StableStore votes = StableStore.open(config.directory());
-            new OnlyVoter(log, votes, config.self()).resume(config.directory(), foundedAt);
-            FirstTerm.prepare(config, log, votes);
-            LockedNode node =
-                    new LockedNode(
-                            network.clusterId(),
-                            self,
-                            resources.isShared(),
-                            options.quiescence(),
-                            peer -> network.channel(peer.getEndpoint().toString()).patience());
-            JRaftNode opened = new JRaftNode(node, options, network, log, votes, config);
-            options.setServiceFactory(
-                    new JRaftStorageFactory(
-                            log,
-                            votes,
-                            self.getEndpoint(),
-                            opened.snapshotLinks,
-                            opened.conflicts));
-            opened.server.serveOn(network);
-            return opened;
-        } catch (IOException | RuntimeException e) {
-            log.close();
-            throw e;
-        }
+    /// Gives JRaft its storage, and takes calls from `network`, which it rejects until [#start].
+    void serveOn(PeerNetwork network) {
+        options.setServiceFactory(
+                new JRaftStorageFactory(log, votes, self().getEndpoint(), snapshotLinks, conflicts));
+        server.serveOn(network);
     }
 
     void start(StateMachine applier) throws IOException {
