@@ -68,7 +68,9 @@ final class ArchitectureTest {
         Repository repository = Repository.enclosing();
         List<String> upwards = new ArrayList<>();
         for (Path file : repository.files()) {
-            if (repository.name(file).matches(".*/src/main/java/proglog/.*(?<!package-info)\\.java")) {
+            if (repository
+                    .name(file)
+                    .matches(".*/src/main/java/proglog/.*(?<!package-info)\\.java")) {
                 upwards.addAll(importsAgainstTheOrder(Files.readString(file)));
             }
         }

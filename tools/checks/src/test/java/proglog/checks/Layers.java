@@ -142,7 +142,7 @@ record Layers(String root) {
                 PackageOrder.of(
                         root + ".topics",
                         "access replicas decisions placement cluster partition transactions groups"
-                            + " catalogue v1"),
+                                + " catalogue v1"),
                 PackageOrder.of(
                         root + ".kafka",
                         "faults admin transactions groups produce fetch network protocol"),

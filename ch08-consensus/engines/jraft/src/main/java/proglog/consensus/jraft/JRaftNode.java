@@ -126,7 +126,8 @@ final class JRaftNode implements AutoCloseable {
     /// Gives JRaft its storage, and takes calls from `network`, which it rejects until [#start].
     void serveOn(PeerNetwork network) {
         options.setServiceFactory(
-                new JRaftStorageFactory(log, votes, self().getEndpoint(), snapshotLinks, conflicts));
+                new JRaftStorageFactory(
+                        log, votes, self().getEndpoint(), snapshotLinks, conflicts));
         server.serveOn(network);
     }
 
