@@ -130,7 +130,8 @@ final class ImageTest {
 
     @ParameterizedTest
     @CsvSource({
-        "com/google/(api|apps|cloud|geo|logging|longrunning|shopping|type)/, proto-google-common-.*",
+        "com/google/(api|apps|cloud|geo|logging|longrunning|shopping|type)/,"
+                + " proto-google-common-.*",
         "org/apache/commons/math3/, (commons-math3|atomix)-.*"
     })
     void noOtherJarNamesWhatTheImageLeavesOut(String packages, String exempt) throws IOException {

@@ -242,19 +242,16 @@ public final class GroupStore {
                     "the consumer group '%s' has members: stop them, and try again when their sessions have ended"
                             .formatted(group.getName()));
         }
+        PartitionEntry partition = reset.getPartition();
         Commit commit =
                 Commit.newBuilder()
                         .setOffset(reset.getOffset())
                         .setLeaderEpoch(-1)
-                        .setLogEpoch(History.of(reset.getPartition()).epoch())
+                        .setLogEpoch(History.of(partition).epoch())
                         .setMillis(clock.millis())
                         .build();
         Group.Builder change = Group.newBuilder().setName(group.getName());
-        var _ =
-                deadline.await(
-                        change(
-                                term,
-                                change.putCommits(reset.getPartition().getId(), commit).build()));
+        var _ = deadline.await(change(term, change.putCommits(partition.getId(), commit).build()));
     }
 
     /// The replicated state. Most groups may be abandoned ones, so all are kept encoded.
