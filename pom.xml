@@ -714,12 +714,6 @@
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.5.0</version>
-          <configuration>
-            <!-- each subject's directory has one -->
-            <excludes>
-              <exclude>README.md</exclude>
-            </excludes>
-          </configuration>
           <executions>
             <execution>
               <goals>
