@@ -14,7 +14,7 @@ public final class Bytes {
     /// An empty sequence.
     public static final Bytes EMPTY = new Bytes(new byte[0], 0, 0);
 
-    /// Represents a null value, which only chapter 10's named logs store. It behaves like an empty
+    /// Represents a null value, which only the broker's partitions store. It behaves like an empty
     /// sequence and equals one; only [#isNull] distinguishes the two.
     public static final Bytes NULL = new Bytes(new byte[0], 0, 0);
 

@@ -14,7 +14,7 @@ import proglog.CorruptLogException;
 import proglog.LogRecord;
 import proglog.OffsetRange;
 
-/// A store that is written once, and is then read by file position. Chapter 10 uses such a store
+/// A store that is written once, and is then read by file position. The broker uses such a store
 /// for the records that survive the compaction of a log's segments. Thread-safe.
 ///
 /// Each value has a [Frame] of its own. The last frame has a fixed size, so the store needs no

@@ -36,8 +36,8 @@
 ///   truncated.
 /// - Opening a log verifies no sealed segment, so startup time does not grow with the log.
 ///   Corruption in a sealed segment is detected by the first read, or by `proglog log verify`.
-/// - Records have no keys, so there is no compaction. Retention deletes whole segments, and keeps
-///   up to one segment more than it must ([Roller]).
+/// - Records have no keys, so this log does not compact; the broker does, into a [SealedStore].
+///   Retention deletes whole segments, and keeps up to one segment more than it must ([Roller]).
 /// - Values are not compressed or encrypted. A record costs its size, and whoever can read the
 ///   files can read the records.
 /// - A failed sync is not retried, because a second `fsync` may succeed although the data is lost.

@@ -10,7 +10,7 @@ public enum Action {
     CONSUME("consume from"),
     /// Inspect the server: its services (reflection) and its connections (channelz).
     INSPECT("inspect"),
-    /// Create, configure, move and delete one of chapter 10's named logs.
+    /// Create, configure, move and delete one of the broker's partitions.
     MANAGE("manage");
 
     private final String phrase;

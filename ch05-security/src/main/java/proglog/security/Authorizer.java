@@ -11,7 +11,7 @@ public interface Authorizer {
     /// The ACL object for the cluster and its default log. It is the only object until chapter 10.
     String EVERYTHING = "*";
 
-    /// The prefix of a named log's ACL object, as in `logs/orders`.
+    /// The prefix of a partition's ACL object, as in `logs/orders`.
     String LOGS = "logs/";
 
     /// The prefix of a consumer group's ACL object, as in `groups/billing`.
@@ -21,10 +21,10 @@ public interface Authorizer {
     String TRANSACTIONS = "transactions/";
 
     /// The ACL object for what every client needs, such as the list of servers. A subject has
-    /// access if it may perform the action on [#EVERYTHING], or any action on any named log.
+    /// access if it may perform the action on [#EVERYTHING], or any action on any partition.
     String ANYTHING = "(any log)";
 
-    /// The ACL object for chapter 10's stored users and rules. No pattern matches it.
+    /// The ACL object for the broker's stored users and rules. No pattern matches it.
     String ACCESS = "logs/cluster:access";
 
     /// Whether `subject` may perform `action` on `object`. The default is to deny.
@@ -35,8 +35,8 @@ public interface Authorizer {
         return false;
     }
 
-    /// These rules as they apply to the client of the current gRPC call, for use on any thread.
-    /// Chapter 10's rules may depend on the client's address.
+    /// These rules as they apply to the client of the current gRPC call, for use on any thread. The
+    /// broker's rules may depend on the client's address.
     default Authorizer inCall() {
         return this;
     }

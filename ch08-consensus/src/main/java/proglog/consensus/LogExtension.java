@@ -14,7 +14,7 @@ import proglog.CorruptLogException;
 import proglog.OffsetRange;
 
 /// State that is replicated beside the records of a [ReplicatedLog], in the same Raft group, and
-/// that decides which commands the leader proposes. Chapter 10 builds its named logs on it.
+/// that decides which commands the leader proposes. The broker builds its partitions on it.
 ///
 /// An extension has *kinds*: numbers that the log itself does not use. Each of its commands begins
 /// with a kind, and so does each of its sections in a snapshot:

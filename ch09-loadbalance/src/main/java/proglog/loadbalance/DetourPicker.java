@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// Corrects the choice of a [RolePicker]. Immutable.
 ///
-/// - A call for a named log goes to its replicas.
+/// - A call for a partition goes to its replicas.
 /// - A call avoids a server that is [silent][Silence], and a leader that cannot be connected to.
 ///   The server that gets the call instead forwards it.
 /// - A call with a [Detour] avoids the servers that have failed it.

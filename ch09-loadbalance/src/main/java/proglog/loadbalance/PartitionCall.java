@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import proglog.logs.v1.LogsGrpc;
 
-/// A call for a named log. For one thread at a time, as every call.
+/// A call for a partition. For one thread at a time, as every call.
 ///
 /// No timeout tells a leader that hangs from a slow one. So while a response is overdue, the call
 /// asks which node leads, and ends when there is a successor, which gets the next attempt.

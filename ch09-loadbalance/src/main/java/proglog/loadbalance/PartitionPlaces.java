@@ -23,7 +23,7 @@ import proglog.v1.GetServersRequest;
 import proglog.v1.GetServersResponse;
 import proglog.v1.Server;
 
-/// Where a named log is: the response that has named the newest leader. Thread-safe.
+/// Where a partition is: the response that has named the newest leader. Thread-safe.
 ///
 /// A server passes on a call that is not for it, so an old response costs a hop. But a server that
 /// hangs or is cut off passes nothing on. A response with a leader names a majority of the

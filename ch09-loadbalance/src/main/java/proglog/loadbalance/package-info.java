@@ -32,7 +32,7 @@
 /// ## What it leaves out
 ///
 /// - Partitions. One log has one leader, so more servers raise append throughput only with several
-///   logs ([NamedLog], which chapter 10 serves).
+///   logs ([NamedLog], which the broker serves).
 /// - Consumer groups. The cluster stores a position for each name, but does not divide records
 ///   among consumers.
 /// - Producer ids that outlive a process. A program that crashes and sends its values again stores

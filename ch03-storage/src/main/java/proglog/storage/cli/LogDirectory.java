@@ -23,7 +23,7 @@ import proglog.storage.SegmentFiles;
 record LogDirectory(List<SegmentFiles> segments, List<Finding> findings) {
 
     private static final Pattern FILE = Pattern.compile("(.*)\\.(store|index|store\\.tmp)");
-    private static final int HINT_DEPTH = 6; // from a local cluster to the stores of a named log
+    private static final int HINT_DEPTH = 6; // from a local cluster to the stores of a partition
     private static final Pattern HOLDER = Pattern.compile("process (\\d{1,18}) .*");
 
     /// The files as far as the last segment that there is now.

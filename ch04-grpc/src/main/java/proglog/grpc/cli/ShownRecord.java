@@ -7,8 +7,7 @@ import java.util.OptionalLong;
 import proglog.Bytes;
 import proglog.LogRecord;
 
-/// A record as it is printed. Only those of chapter 10's named logs have keys and headers.
-/// Immutable.
+/// A record as it is printed. Only those of the broker's topics have keys and headers. Immutable.
 ///
 /// @param record its offset, time and value
 /// @param key its key, if it has one

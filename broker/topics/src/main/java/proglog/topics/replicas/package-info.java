@@ -1,9 +1,10 @@
 /// Opens, runs and closes this node's replicas, and routes calls to them. The package `decisions`
 /// chooses the steps, and this one takes them. Start with [Reconciler].
 ///
-/// **The driver.** The [Reconciler] is the thread that feeds the node's core. [Steps] takes the
-/// steps, and [FileSteps] those that create, open and delete the [ReplicaFiles]. Other threads post
-/// their events to the [CoreLink], and read there what the core has decided.
+/// **The driver.** The [Reconciler] is the thread that feeds the node's *core*, the state machine
+/// in `decisions`. [Steps] takes the steps, and [FileSteps] those that create, open and delete the
+/// [ReplicaFiles]; it opens a replica with [Replica#open]. Other threads post their events to the
+/// [CoreLink], and read there what the core has decided.
 ///
 /// **An open replica.** A [Replica] is chapter 8's `ReplicatedLog` on a group of the node's
 /// network, and [OpenReplicas] has all of them. [Routes] finds the replica that should serve a
