@@ -1,6 +1,5 @@
 package proglog.consensus.atomix;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -8,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.consensus.LeaderCalls;
 
 /// Acknowledged entries survive when all nodes lose power at once.
 @Tag("cluster")
 final class PowerCutTest {
 
     private static final int WORDS = 300;
+    private static final int BATCH = 20;
 
     @TempDir private Path folder;
 
@@ -50,7 +52,7 @@ final class PowerCutTest {
         PowerCut power = new PowerCut();
         try (TestCluster cluster = TestCluster.of(folder, _ -> power.disk(), repair, names)) {
             List<Path> directories = List.of(names).stream().map(cluster::directory).toList();
-            List<String> acknowledged = acknowledged(cluster.leader());
+            List<String> acknowledged = acknowledged(cluster);
             power.cut(directories);
             for (String name : names) {
                 cluster.stop(name);
@@ -65,19 +67,17 @@ final class PowerCutTest {
         }
     }
 
-    private static List<String> acknowledged(TestNode leader) throws Exception {
-        List<String> words = new ArrayList<>();
-        List<CompletableFuture<Integer>> results = new ArrayList<>();
-        for (int i = 0; i < WORDS; i++) {
-            words.add("word " + i);
-            results.add(leader.propose("word " + i));
-            if (i % 20 == 19) {
-                for (CompletableFuture<Integer> result : results) {
-                    assertThat(result.get(10, SECONDS)).isPositive();
-                }
-                results.clear();
-            }
+    // A busy machine may change the leader meanwhile, and the new one then gets the batch again.
+    private static List<String> acknowledged(TestCluster cluster) {
+        List<String> words = IntStream.range(0, WORDS).mapToObj(i -> "word " + i).toList();
+        for (int from = 0; from < WORDS; from += BATCH) {
+            List<String> batch = words.subList(from, from + BATCH);
+            LeaderCalls.repeat(() ->
+                    CompletableFuture.allOf(
+                            batch.stream()
+                                    .map(cluster.leader()::propose)
+                                    .toArray(CompletableFuture<?>[]::new)));
         }
-        return words;
+        return new ArrayList<>(words);
     }
 }
