@@ -260,6 +260,8 @@ public final class FakeNode extends LogsGrpc.LogsImplBase implements AutoCloseab
     @Override
     public void recoverLog(RecoverLogRequest request, StreamObserver<LogInfo> call) {
         changes.add("recover " + LOG.get());
+        long end = records(LOG.get()).offsets().next();
+        change(LOG.get(), log -> log.setRecoveredEnd(end));
         respond(call, info());
     }
 

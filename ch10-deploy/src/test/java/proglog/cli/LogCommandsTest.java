@@ -58,7 +58,7 @@ final class LogCommandsTest {
                 .contains("once for each partition", "[0, 3)", "confirm with --yes");
         assertThat(node.run("log recover u --yes").printed())
                 .startsWith("u continues from its replica on b")
-                .contains("proglog positions --log u");
+                .contains("records from offset 0 on are lost");
         assertThat(node.changes).containsExactly("recover u");
     }
 

@@ -44,7 +44,7 @@ record RecoveryReport(Proglog cluster, String log, PrintWriter out) {
         try {
             do {
                 LogInfo now = cluster.logs().describe(log);
-                if (!now.getLeader().isEmpty()) {
+                if (!now.getLeader().isEmpty() && now.hasRecoveredEnd()) {
                     return now;
                 }
             } while (deadline.pause(POLL_PERIOD));

@@ -55,6 +55,8 @@ final class RecoveryReportTest {
 
     @Test
     void saysHowToCheckTheGroupsAfterTheirOwnPartition() {
+        node.change("kafka:groups", log -> log.setRecoveredEnd(5));
+
         assertThat(report("kafka:groups"))
                 .singleElement()
                 .asString()

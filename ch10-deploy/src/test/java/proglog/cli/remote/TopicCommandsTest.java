@@ -22,7 +22,7 @@ final class TopicCommandsTest {
     TopicCommandsTest(@TempDir Path folder) throws IOException {
         node = new FakeNode(folder).add("t", "a", "b", "c").add("t:1", "x").add("u");
         var down = CopyInfo.newBuilder().setNode("b").setProblem("the node is down");
-        node.change("u", log -> log.addCopies(down));
+        node.change("u", log -> log.addCopies(down).setMissing(1));
     }
 
     @AfterEach

@@ -52,7 +52,10 @@ final class UncleanElectionTest {
                     case "lost" -> report.setProblem(ReplicaSet.LOST_FILES);
                     case "bare" -> report.setProblem(ReplicaSet.NO_FILES + ": copy some");
                     case "leads" -> report.setIsOpen(true).setLeads(true);
-                    default -> report.setIsOpen(true).setNext(Long.parseLong(state));
+                    default ->
+                            report.setIsOpen(true)
+                                    .setNext(Long.parseLong(state))
+                                    .setLastIndex(Long.parseLong(state));
                 })
                 .build();
     }
