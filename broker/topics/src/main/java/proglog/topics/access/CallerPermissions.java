@@ -45,6 +45,8 @@ public record CallerPermissions(Permissions all) {
         }
     }
 
+    /// Rejects the call of `method` unless the caller has the permission.
+    ///
     /// @param name of a group; empty if `need` is about the cluster
     public void require(Need need, String name, MethodDescriptor<?, ?> method) {
         if (!all.has(need, name)) {

@@ -15,6 +15,8 @@ public final class BrokerAddresses {
     private final Map<String, Reported> nodes = new ConcurrentHashMap<>();
     private volatile List<ListenerReport> own = List.of();
 
+    /// What a node has last reported.
+    ///
     /// @param address that of one listener; empty without listeners
     public record Reported(String address, List<ListenerReport> listeners) {
 

@@ -63,6 +63,8 @@ public final class NodeCore {
         this.chores = new Chores(view, lanes, replaceAfter);
     }
 
+    /// Takes `event`, and returns the actions that the driver must take.
+    ///
     /// @param nanos since any earlier moment
     public List<NodeAction> handle(long nanos, NodeEvent event) {
         view.now = nanos;

@@ -22,6 +22,8 @@ public record SyncMark(Optional<Long> caughtUpAt, long target, Optional<String> 
     private static final long JOIN_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long MAX_LAG_NANOS = Duration.ofSeconds(10).toNanos();
 
+    /// Whether the replica counts as in sync at the time `nanos`.
+    ///
     /// @param polledAt as in [NodeCore.Status]
     public boolean isInSync(long nanos, Map<String, Long> polledAt) {
         return detached(polledAt)
