@@ -36,9 +36,9 @@ class ServerProgramsTest {
 
         assertThatThrownBy(() -> programs().kafka())
                 .isInstanceOf(ProgramMissingException.class)
-                .satisfies(failure ->
-                        assertThat(Path.of(failure.getMessage().split(": see ")[1]))
-                                .hasContent("no network"));
+                .message()
+                .satisfies(message ->
+                        assertThat(Path.of(message.split(": see ")[1])).hasContent("no network"));
     }
 
     @Test
