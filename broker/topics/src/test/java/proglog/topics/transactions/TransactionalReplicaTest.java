@@ -1,5 +1,7 @@
 package proglog.topics.transactions;
 
+import proglog.consensus.jraft.JRaftGroups;
+import proglog.Deadline;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -316,12 +318,11 @@ final class TransactionalReplicaTest {
     }
 
     private void restoreBackup() throws IOException {
-        NodeFiles files = new NodeFiles(directory);
-        String cluster = files.clusterId();
+        String cluster = new NodeFiles(directory).clusterId();
         ClusterNode self = replica.log().consensus().nodes().getFirst();
-        close();
         Path linked = Files.createDirectory(directory.resolve("linked"));
-        var _ = files.linkSnapshot(linked);
+        var _ = JRaftGroups.linkSnapshot(replica.log().consensus(), linked, Deadline.never());
+        close();
         directory = directory.resolve("restored");
         NodeFiles restored = new NodeFiles(directory);
         copyFiles(linked, restored.beginRestore());

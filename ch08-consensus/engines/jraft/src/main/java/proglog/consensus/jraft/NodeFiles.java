@@ -38,14 +38,13 @@ import proglog.storage.DurableFiles;
 import proglog.storage.SealedStore;
 import proglog.storage.StorageListener;
 
-/// The files of a node, for backup, restore and recovery. A backup copies them while the node runs;
-/// the others change them while it is stopped. Immutable.
+/// The files of a stopped node, for restore and recovery, and those of a backup's snapshot.
+/// Immutable.
 ///
 /// @param directory where the node keeps everything
 public record NodeFiles(Path directory) {
 
     private static final String STATE = SnapshotState.FILE;
-    private static final int ATTEMPTS = 10;
 
     /// The state of a node after a restore or a recovery.
     ///
@@ -57,22 +56,6 @@ public record NodeFiles(Path directory) {
     /// acknowledged record that any of them has; of several with that term, the one with the
     /// highest index. Raft elects leaders by the same rule.
     public record LastEntry(long term, long index) {}
-
-    /// Links the files of the node's last snapshot into the empty directory `target`, and returns
-    /// their names. Later snapshots do not change them, but the log goes on writing to the last
-    /// store: [#sizesToCopy] says where a copy of it ends.
-    public List<String> linkSnapshot(Path target) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return link(target);
-            } catch (NoSuchFileException gone) { // a new snapshot has replaced it
-                clear(target);
-                if (attempt == ATTEMPTS) {
-                    throw gone;
-                }
-            }
-        }
-    }
 
     /// How many bytes a copy needs of each file of the linked snapshot in `folder`, in the order in
     /// which `SnapshotCheck` finds corruption soonest. Fails with [proglog.CorruptLogException] if
@@ -92,30 +75,6 @@ public record NodeFiles(Path directory) {
         return sizes;
     }
 
-    private List<String> link(Path target) throws IOException {
-        Path last =
-                snapshots()
-                        .last()
-                        .orElseThrow(
-                                () -> new IOException(directory + " holds no snapshot to copy"));
-        List<String> names = new ArrayList<>();
-        SnapshotLinks.REPLACING.lock();
-        try {
-            // In order: retention deletes the oldest first, so it fails a link rather than leave a
-            // gap.
-            for (Path file : list(last).stream().sorted().toList()) {
-                String name = String.valueOf(file.getFileName());
-                if (!name.endsWith(".tmp")) { // JRaft's list of files, while it is being replaced
-                    Files.createLink(target.resolve(name), file);
-                    names.add(name);
-                }
-            }
-        } finally {
-            SnapshotLinks.REPLACING.unlock();
-        }
-        return names;
-    }
-
     private SnapshotDirectory snapshots() {
         return SnapshotDirectory.of(directory);
     }
@@ -123,12 +82,6 @@ public record NodeFiles(Path directory) {
     private static List<Path> list(Path folder) throws IOException {
         try (Stream<Path> listed = Files.list(folder)) {
             return listed.toList();
-        }
-    }
-
-    private static void clear(Path folder) throws IOException {
-        for (Path file : list(folder)) {
-            Files.delete(file);
         }
     }
 

@@ -27,7 +27,7 @@ import proglog.consensus.jraft.snapshots.SnapshotFiles;
 import proglog.consensus.jraft.snapshots.SnapshotLinks;
 import proglog.consensus.jraft.snapshots.SnapshotState;
 
-/// Backup, restore and recovery of a node's files.
+/// Restore and recovery of a node's files.
 final class NodeFilesTest {
 
     private static final ClusterNode A = new ClusterNode("a", "127.0.0.1:1", "127.0.0.1:2");
@@ -35,13 +35,13 @@ final class NodeFilesTest {
 
     private final Path source;
     private final Path target;
-    private final Path copy;
+    private final Path lastSnapshot;
     private final NodeFiles node;
 
     NodeFilesTest(@TempDir Path root) {
         this.source = root.resolve("source");
         this.target = root.resolve("target");
-        this.copy = root.resolve("copy");
+        this.lastSnapshot = source.resolve("snapshots/snapshot_80");
         this.node = new NodeFiles(source);
     }
 
@@ -49,7 +49,6 @@ final class NodeFilesTest {
     @BeforeEach
     void makeANode() throws IOException {
         new DirectoryOwner("ours", "a").claim(source);
-        Files.createDirectory(copy);
         try (RaftLog log = Logs.open(source)) {
             Logs.append(log, 3, 100);
             snapshot(log, 9);
@@ -65,25 +64,6 @@ final class NodeFilesTest {
                         index,
                         out -> out.write("state".getBytes(StandardCharsets.UTF_8)),
                         Deadline.never());
-    }
-
-    @Test
-    void linksTheFilesOfTheLastSnapshot() throws IOException {
-        Files.createDirectory(source.resolve("snapshots/temp"));
-
-        List<String> names = node.linkSnapshot(copy);
-
-        assertThat(names).contains("state");
-        assertThat(names).allSatisfy(name -> assertThat(copy.resolve(name)).exists());
-        assertThat(SnapshotState.read(copy.resolve("state")))
-                .isEqualTo(new SnapshotState(80, 3, 80, false));
-    }
-
-    @Test
-    void cannotBeCopiedBeforeTheFirstSnapshot() {
-        assertThatThrownBy(() -> new NodeFiles(target).linkSnapshot(copy))
-                .isInstanceOf(IOException.class)
-                .hasMessage(target + " holds no snapshot to copy");
     }
 
     @Test
@@ -132,8 +112,8 @@ final class NodeFilesTest {
             Logs.append(log, 3, 20);
         }
         Path received = Files.createDirectories(target.resolve("snapshots/snapshot_80"));
-        for (String name : node.linkSnapshot(copy)) {
-            Files.copy(copy.resolve(name), received.resolve(name));
+        for (String name : snapshotFiles()) {
+            Files.copy(lastSnapshot.resolve(name), received.resolve(name));
         }
         return new NodeFiles(target);
     }
@@ -165,8 +145,8 @@ final class NodeFilesTest {
     void restoresNothingThatIsDamaged() throws IOException {
         NodeFiles restored = new NodeFiles(target);
         Path incoming = restored.beginRestore();
-        for (String name : node.linkSnapshot(copy)) {
-            byte[] bytes = Files.readAllBytes(copy.resolve(name));
+        for (String name : snapshotFiles()) {
+            byte[] bytes = Files.readAllBytes(lastSnapshot.resolve(name));
             if (name.equals("00000000000000000001.store")) {
                 bytes[bytes.length / 2] ^= 1;
             }
@@ -228,13 +208,6 @@ final class NodeFilesTest {
     }
 
     @Test
-    void letsRetentionGoOnAfterLinkingASnapshot() throws IOException {
-        node.linkSnapshot(copy);
-
-        assertThat(SnapshotLinks.REPLACING.isHeldByCurrentThread()).isFalse();
-    }
-
-    @Test
     void reportsTheLastEntry() throws IOException {
         assertThat(node.lastEntry(ConsensusConfig.of(A, source)))
                 .isEqualTo(new NodeFiles.LastEntry(3, 100));
@@ -263,14 +236,14 @@ final class NodeFilesTest {
     void beginsARestoredClusterWithTheGivenCommands() throws IOException {
         Bytes command = Bytes.wrap(Logs.command(0, 0, 9));
 
-        restore(SavedSnapshot.take(copy, 30), List.of(command));
+        restore(SavedSnapshot.take(lastSnapshot, 30), List.of(command));
 
         assertEndsWith(target, command);
     }
 
     @Test
     void restoresALogWhoseFrontWasDeleted() throws IOException {
-        SavedSnapshot saved = SavedSnapshot.take(copy, 30);
+        SavedSnapshot saved = SavedSnapshot.take(lastSnapshot, 30);
         saved.deleteSegment(1);
 
         assertThat(restore(saved, List.of()).offsets()).isEqualTo(new OffsetRange(10, 30));
@@ -278,7 +251,7 @@ final class NodeFilesTest {
 
     @Test
     void restoresTheCompactedPartIntoTheLogButNotTheState() throws IOException {
-        SavedSnapshot saved = SavedSnapshot.take(copy, 30);
+        SavedSnapshot saved = SavedSnapshot.take(lastSnapshot, 30);
         saved.deleteSegment(1);
         saved.compact(new OffsetRange(2, 10));
 
@@ -288,7 +261,7 @@ final class NodeFilesTest {
 
     @Test
     void restoresNoLogThatDoesNotMatchTheState() throws IOException {
-        SavedSnapshot saved = SavedSnapshot.take(copy, 30);
+        SavedSnapshot saved = SavedSnapshot.take(lastSnapshot, 30);
         saved.writeState(new SnapshotState(30, 2, 30, false));
 
         assertThatThrownBy(() -> restore(saved, List.of()))
@@ -313,10 +286,14 @@ final class NodeFilesTest {
         return restored.finishRestore(ConsensusConfig.of(B, target), "theirs", commands);
     }
 
+    private String[] snapshotFiles() {
+        return lastSnapshot.toFile().list();
+    }
+
     private NodeFiles.Held restore(NodeFiles restored) throws IOException {
         Path incoming = restored.beginRestore();
-        for (String name : node.linkSnapshot(copy)) {
-            Files.copy(copy.resolve(name), incoming.resolve(name));
+        for (String name : snapshotFiles()) {
+            Files.copy(lastSnapshot.resolve(name), incoming.resolve(name));
         }
         return restored.finishRestore(ConsensusConfig.of(B, target), "theirs");
     }

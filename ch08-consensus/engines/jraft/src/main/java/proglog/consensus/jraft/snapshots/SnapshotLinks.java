@@ -30,10 +30,6 @@ import proglog.storage.SealedStore;
 /// the log than the log has, so the link is deleted, too, unless a follower is fetching it.
 public final class SnapshotLinks {
 
-    /// Held while a snapshot has neither a cut segment nor its copy, and while a backup lists a
-    /// snapshot. A backup knows only the node's directory, so all logs share this lock.
-    public static final ReentrantLock REPLACING = new ReentrantLock();
-
     private final Path snapshots;
     private final Consumer<CorruptLogException> onDamage;
     private final Set<SnapshotTransfer> transfers = ConcurrentHashMap.newKeySet();
@@ -154,13 +150,8 @@ public final class SnapshotLinks {
                         folder.resolve(stores.get(1).name()), log.resolve(stores.get(1).name()))) {
             return; // the snapshot has the segments of another node
         }
-        REPLACING.lock();
-        try {
-            unlink(folder, stores.get(1).base());
-            link(folder, log, stores.getFirst().name());
-        } finally {
-            REPLACING.unlock();
-        }
+        unlink(folder, stores.get(1).base());
+        link(folder, log, stores.getFirst().name());
     }
 
     private static void link(Path folder, Path log, String tail) throws IOException {

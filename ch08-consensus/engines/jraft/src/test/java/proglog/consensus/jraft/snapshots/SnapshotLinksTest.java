@@ -71,7 +71,6 @@ final class SnapshotLinksTest {
 
         assertThat(snapshot.names()).containsExactly(tail, SECOND);
         assertThat(listed()).containsExactlyInAnyOrder(tail, SECOND);
-        assertThat(SnapshotLinks.REPLACING.isHeldByCurrentThread()).isFalse();
     }
 
     @Test
