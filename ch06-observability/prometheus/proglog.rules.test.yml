@@ -104,7 +104,7 @@ tests:
                 Each append waits for a sync. Another program may be writing to this disk, the disk may be failing, or
                 a cloud volume may have used up its quota of operations. Check with `iostat -x 1`.
 
-  - name: the same disk, to which only named logs write
+  - name: the same disk, to which only partitions write
     interval: 1m
     input_series:
       - series: 'proglog_logs_sync_duration_seconds_bucket{job="proglog", instance="a", le="0.1"}'
@@ -203,7 +203,7 @@ tests:
                 This consumer lags and has committed no new offset. Check its application. If the consumer is
                 permanently gone, delete its position with `proglog positions --delete`, or a group with Kafka's tools.
 
-  - name: named logs and their consumers
+  - name: partitions and their consumers
     interval: 1m
     input_series:
       - series: 'proglog_consumer_lag{job="proglog", instance="a", proglog_log="orders", proglog_consumer="billing"}'
@@ -315,7 +315,7 @@ tests:
                 One of only two zones has a majority of the replicas: add a node in a third zone, and rebalance.
                 `proglog topic list` has the details.
 
-  - name: trouble that only named logs and Kafka's clients have
+  - name: trouble that only partitions and Kafka's clients have
     interval: 1m
     input_series:
       - series: 'proglog_logs_failures_total{job="proglog", instance="a", proglog_log="orders", proglog_operation="append", error_type="unavailable"}'

@@ -98,7 +98,7 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- what a cluster gets before its first named log -->
+      <!-- what a cluster gets before its first partition -->
       <resource>
         <directory>../../broker/topics/acl</directory>
         <targetPath>proglog/torture</targetPath>

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 ///
 /// The ports lie below the range from which operating systems assign ports, so that no other
 /// program gets one before the server starts, or while it is restarted. JVMs that run side by side
-/// can be numbered by the system property `tests.jvm`: each then keeps to its own tenth of them.
+/// can be numbered by the system property `proglog.ports.share`: each then keeps to its own tenth of them.
 public final class FreePorts {
 
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
@@ -35,12 +35,12 @@ public final class FreePorts {
 
     /// `count` consecutive ports that are free now.
     public static List<Integer> row(int count) {
-        Integer jvm = Integer.getInteger("tests.jvm");
-        if (jvm == null) {
+        Integer number = Integer.getInteger("proglog.ports.share");
+        if (number == null) {
             return row(count, FROM, TO);
         }
         int share = (TO - FROM) / SHARES;
-        int from = FROM + Math.floorMod(jvm, SHARES) * share;
+        int from = FROM + Math.floorMod(number, SHARES) * share;
         return row(count, from, from + share);
     }
 

@@ -1,4 +1,4 @@
-/// Work for which no caller waits, and so whose failures nobody would see. Start with
+/// Work for which no caller waits, and so whose failures would go unseen. Start with
 /// [BackgroundThread], which begins its work again after a failure. Work on another thread passes
 /// its failures to [BackgroundFailures] itself.
 ///

@@ -21,7 +21,7 @@ public final class LogReplacedException extends LogUnavailableException {
         this.isDeleted = isDeleted;
     }
 
-    /// Whether the client has used a named log, and that log was deleted.
+    /// Whether the client has used a partition, and that partition was deleted.
     public boolean isDeleted() {
         return isDeleted;
     }

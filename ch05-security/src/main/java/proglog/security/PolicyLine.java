@@ -156,7 +156,7 @@ record PolicyLine(AccessModel model, List<String> values) {
         }
         List<String> actions = actions(object).stream().map(Action::policyName).toList();
         if (actions.contains(field("p_act"))) {
-            return "write a name without *, or use the supplied model.conf of named logs";
+            return "write a name without *, or use the supplied model.conf for topics";
         }
         return object.equals(EVERYTHING) && field("p_act").equals(Action.MANAGE.policyName())
                 ? "write logs/* or groups/*: the default log is not managed"

@@ -17,7 +17,7 @@ final class PolicyPatternsTest {
 
     private static final String EXACT = "r.obj == p.obj";
 
-    /// The matcher that clusters with named logs have on their disks.
+    /// The matcher that clusters with topics have on their disks.
     private static final String STARS =
             "(r.obj == p.obj || (p.obj != \"*\" && keyMatch(r.obj, p.obj)))";
 

@@ -35,7 +35,7 @@ record PlacedBatch(OffsetRange offsets, Instant time, IntFunction<Supplier<Bytes
                 extension
                         .orElseThrow(() ->
                                 new CorruptLogException(
-                                        "entry %s is a batch of a named log"
+                                        "entry %s is a batch of a partition"
                                                 .formatted(entry.index())))
                         .unpack(view.first(), (int) (offset - offsets.first()));
         return new PlacedBatch(

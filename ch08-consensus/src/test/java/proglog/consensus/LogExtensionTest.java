@@ -133,7 +133,7 @@ final class LogExtensionTest {
             plain.attach(consensus);
             plain.applied(1);
 
-            assertThatThrownBy(() -> plain.read(0)).hasMessage("entry 1 is a batch of a named log");
+            assertThatThrownBy(() -> plain.read(0)).hasMessage("entry 1 is a batch of a partition");
         }
     }
 

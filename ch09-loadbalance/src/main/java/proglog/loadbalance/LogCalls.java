@@ -96,7 +96,7 @@ record LogCalls(Attempts attempts, RandomGenerator random) {
             case FAILED_PRECONDITION -> new IllegalStateException(reason, failure);
             case UNIMPLEMENTED ->
                     new IllegalStateException(
-                            "the server has no named logs: it runs an earlier version or chapter",
+                            "the server has no topics: it runs an earlier version or chapter",
                             failure);
             default ->
                     wasSent

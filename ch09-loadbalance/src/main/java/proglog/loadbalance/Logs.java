@@ -42,7 +42,7 @@ import proglog.text.ShellCommand;
 import proglog.v1.GetServersRequest;
 import proglog.v1.GetServersResponse;
 
-/// Creates, describes, changes and deletes the named logs of a cluster. Thread-safe.
+/// Creates, describes, changes and deletes the partitions of a cluster. Thread-safe.
 ///
 /// Failed calls are retried for 30 seconds, and a creation for as long as it makes progress. An
 /// `IllegalArgumentException` says that there is no such log, or one already; an

@@ -116,7 +116,7 @@ public final class Proglog implements AutoCloseable {
         return logs.open(name);
     }
 
-    /// Creates and deletes named logs.
+    /// Creates and deletes partitions.
     public Logs logs() {
         return logs;
     }

@@ -70,7 +70,7 @@ final class LogCallsTest {
         "ALREADY_EXISTS, java.lang.IllegalArgumentException, why",
         "RESOURCE_EXHAUSTED, java.lang.IllegalArgumentException, why",
         "FAILED_PRECONDITION, java.lang.IllegalStateException, why",
-        "UNIMPLEMENTED, java.lang.IllegalStateException, the server has no named logs"
+        "UNIMPLEMENTED, java.lang.IllegalStateException, the server has no topics"
     })
     void doesNotRetryARejection(Status.Code code, Class<?> type, String message) {
         assertThatThrownBy(() -> change(code.toStatus().withDescription("why")))

@@ -36,7 +36,7 @@ import proglog.logs.v1.TrimLogRequest;
 import proglog.v1.GetOffsetsResponse;
 import proglog.v1.GetServersResponse;
 
-/// The requests with which a client manages named logs. The test is the server.
+/// The requests with which a client manages partitions. The test is the server.
 final class LogsTest {
     private static final LogInfo ORDERS = LogInfo.newBuilder().setName("orders").setId(9).build();
     private static final GetServersResponse SERVERS = GetServersResponse.getDefaultInstance();

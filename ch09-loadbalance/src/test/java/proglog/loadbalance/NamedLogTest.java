@@ -29,7 +29,7 @@ import proglog.logs.v1.LogsGrpc;
 import proglog.v1.GetServersRequest;
 import proglog.v1.GetServersResponse;
 
-/// A named log stores messages as envelopes. The default log of one server stands in for it.
+/// A partition stores messages as envelopes. The default log of one server stands in for it.
 final class NamedLogTest {
     private static final Message PEN = Message.of("pen").withKey("4711");
     private static final Duration HOUR = Duration.ofHours(1);

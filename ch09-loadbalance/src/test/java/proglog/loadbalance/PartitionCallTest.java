@@ -26,7 +26,7 @@ import proglog.v1.GetServersResponse;
 import proglog.v1.ProduceRequest;
 import proglog.v1.ProduceResponse;
 
-/// The calls for a named log leave a leader for its successor, and for nothing else. None of them
+/// The calls for a partition leave a leader for its successor, and for nothing else. None of them
 /// has a time-out that could end it.
 @Tag("seconds")
 final class PartitionCallTest {

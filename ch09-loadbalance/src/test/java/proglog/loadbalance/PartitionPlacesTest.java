@@ -14,7 +14,7 @@ import proglog.logs.v1.LogInfo;
 import proglog.v1.GetOffsetsResponse;
 import proglog.v1.GetServersResponse;
 
-/// Which servers a client believes to have a named log, and which ones it asks.
+/// Which servers a client believes to have a partition, and which ones it asks.
 final class PartitionPlacesTest {
     private final ScriptedChannel channel = new ScriptedChannel();
     private final PartitionPlaces places =

@@ -101,6 +101,6 @@ final class ProglogTest {
 
     @Test
     void saysThatTheServerHasNoNamedLogs() {
-        assertThatThrownBy(() -> proglog.logs().list()).hasMessageContaining("has no named logs");
+        assertThatThrownBy(() -> proglog.logs().list()).hasMessageContaining("has no topics");
     }
 }

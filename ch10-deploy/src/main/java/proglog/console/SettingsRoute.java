@@ -40,8 +40,11 @@ record SettingsRoute(
     private Response ask(ClusterNode node) {
         try {
             return ConsoleJson.response(new Settings(node.name(), peers.apply(node)));
-        } catch (StatusRuntimeException _) {
-            return Response.error(503, node.name() + " does not respond");
+        } catch (StatusRuntimeException failure) {
+            return Response.error(
+                    503,
+                    "%s has not sent its settings: %s"
+                            .formatted(node.name(), failure.getStatus().getCode()));
         }
     }
 }

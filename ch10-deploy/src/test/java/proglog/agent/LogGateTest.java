@@ -24,7 +24,7 @@ import proglog.security.Action;
 import proglog.security.Authorizer;
 import proglog.security.Subject;
 
-/// The permissions for named logs on the admin port, and the gate for users of this machine.
+/// The permissions for partitions on the admin port, and the gate for users of this machine.
 final class LogGateTest {
 
     private static final Authorizer ONLY_ORDERS =

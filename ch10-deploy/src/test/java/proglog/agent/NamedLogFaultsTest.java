@@ -36,7 +36,7 @@ import proglog.v1.GetServersResponse;
 import proglog.v1.LogGrpc;
 import proglog.v1.Server;
 
-/// Named logs when disks, nodes and whole clusters are lost.
+/// Partitions when disks, nodes and whole clusters are lost.
 @Tag("cluster")
 @Timeout(300)
 final class NamedLogFaultsTest {

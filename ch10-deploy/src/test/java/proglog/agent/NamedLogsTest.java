@@ -54,7 +54,7 @@ import proglog.logs.v1.LogsGrpc;
 import proglog.logs.v1.Retention;
 import proglog.security.cli.CertsCommand;
 
-/// Named logs in one cluster of three nodes.
+/// Partitions in one cluster of three nodes.
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class NamedLogsTest {

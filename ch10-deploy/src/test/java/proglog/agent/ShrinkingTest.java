@@ -17,7 +17,7 @@ import proglog.loadbalance.Proglog;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
 
-/// Named logs when nodes leave, and when a move is taken back.
+/// Partitions when nodes leave, and when a move is taken back.
 @Tag("cluster")
 @Timeout(300)
 final class ShrinkingTest {

@@ -190,7 +190,7 @@ final class TestAgents implements AutoCloseable {
         running.values().remove(agent);
     }
 
-    /// The Raft log of the named log `id` on `node`.
+    /// The Raft log of the partition `id` on `node`.
     Path replicaLog(String node, long id) {
         return folder.resolve(
                 "node-%s/logs/%s/log".formatted(node, HexFormat.of().toHexDigits(id)));

@@ -14,7 +14,7 @@ import proglog.loadbalance.Proglog;
 import proglog.logs.v1.CopyInfo;
 import proglog.logs.v1.LogInfo;
 
-/// What tests ask about named logs.
+/// What tests ask about partitions.
 final class TestPartitions {
 
     private TestPartitions() {}

@@ -41,7 +41,7 @@ final class SettingsRouteTest {
                     """
                     a,    200, `"value":"1","origin":"--rpc-port"`
                     b,    200, `"node":"b","settings":[{"name":"rpc-port","value":"2"`
-                    gone, 503, gone does not respond
+                    gone, 503, gone has not sent its settings: UNAVAILABLE
                     c,    404, the cluster has no such node
                     """)
     void asksTheNode(String name, int status, String text) {

@@ -26,10 +26,7 @@ public final class LocalReplicas {
     /// This node's replica of `partition` if it leads. Waits briefly for one that has just been
     /// elected.
     public Optional<Partition> awaitLed(PartitionEntry partition) {
-        return routes.reconciler()
-                .open(partition)
-                .map(Replica::partition)
-                .filter(Partition::awaitLeadership);
+        return open(partition).filter(Partition::awaitLeadership);
     }
 
     /// Notes that a producer has records for `partition`. If the partition has no leader, it then

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import proglog.Bytes;
 
-/// Warns of bytes that nobody sees in an editor but that `produce` stores, and of keys that are
+/// Warns of bytes that an editor does not show but that `produce` stores, and of keys that are
 /// missing or in quotes. It changes no record, because any bytes may be meant as they are. An input
 /// gets one warning at most. Not thread-safe.
 final class InputCheck {

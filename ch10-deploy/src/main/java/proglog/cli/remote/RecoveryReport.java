@@ -40,7 +40,7 @@ record RecoveryReport(Proglog cluster, String log, PrintWriter out) {
     private LogInfo awaitLeader() {
         WaitNotice.waitFor("a leader of '%s'".formatted(log));
         Deadline deadline = Deadline.after(PATIENCE);
-        String reason = "it has no leader yet";
+        String reason = "no leader has reported its new end yet";
         try {
             do {
                 LogInfo now = cluster.logs().describe(log);

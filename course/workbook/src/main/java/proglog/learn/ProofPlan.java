@@ -18,7 +18,7 @@ record ProofPlan(
     // A thread runs one JVM at a time, and its number gives that JVM a range of ports of its own.
     private static final AtomicInteger threads = new AtomicInteger();
     private static final ThreadLocal<String> jvmNumber =
-            ThreadLocal.withInitial(() -> "-Dtests.jvm=" + threads.getAndIncrement());
+            ThreadLocal.withInitial(() -> "-Dproglog.ports.share=" + threads.getAndIncrement());
 
     /// Runs the trials, and returns all problems.
     List<String> run() {

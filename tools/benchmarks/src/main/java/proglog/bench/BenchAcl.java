@@ -30,7 +30,7 @@ public final class BenchAcl {
         writeForRoot(directory, List.of());
     }
 
-    /// The same, also with these named logs.
+    /// The same, also with these partitions.
     public static void writeForRoot(Path directory, List<String> logs) throws IOException {
         StringBuilder policy =
                 new StringBuilder(

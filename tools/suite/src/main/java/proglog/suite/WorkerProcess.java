@@ -46,7 +46,7 @@ final class WorkerProcess implements AutoCloseable {
         command.addAll(module.settings().flags());
         command.addAll(
                 List.of(
-                        "-Dtests.jvm=" + number,
+                        "-Dproglog.ports.share=" + number,
                         "-Djunit.jupiter.execution.timeout.testable.method.default="
                                 + module.settings().timeout(),
                         "-cp",

@@ -49,7 +49,7 @@ record ClientFaults(
         operator.withLog("cut", Duration.ZERO, (log, _) -> cutOff(leader, log, fault));
     }
 
-    /// The same with the leader of a named log.
+    /// The same with the leader of a partition.
     void cutOffFromNamedLog(Fault fault) throws IOException, InterruptedException {
         operator.withLog("cut", Duration.ZERO, (log, leader) -> cutOff(leader, log, fault));
     }
@@ -65,7 +65,7 @@ record ClientFaults(
         try (Proglog fresh = operator.connect()) {
             Deadline end = Deadline.after(fault.hold());
             long since = context.history().now() + Duration.ofSeconds(1).toNanos();
-            goesOn("an append to a named log", () -> log.append(message));
+            goesOn("an append to a partition", () -> log.append(message));
             goesOn("the same by a new client", () -> fresh.log(log.name()).append(message));
             goesOn(
                     "a new client's append to the default log",

@@ -19,7 +19,7 @@ final class DiskWatch {
 
     private static final int PAUSE_MILLIS = 1_000;
 
-    // Files that a node has set aside are the operator's to delete. Named logs have other limits,
+    // Files that a node has set aside are the operator's to delete. Partitions have other limits,
     // and the reserve for deleting them has a fixed size.
     private static final String NOT_COUNTED = "(damaged|logs/).*|reserve";
 

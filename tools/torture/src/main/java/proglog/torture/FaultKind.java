@@ -77,7 +77,7 @@ enum FaultKind {
     TAKE_MOVE_BACK(Reach.LOGS, Need.NOTHING),
     /// Clients do not reach the leader of the default log; the nodes reach each other.
     CUT_OFF_CLIENTS(Reach.LOGS, Need.NETWORK),
-    /// The same with the leader of a named log.
+    /// The same with the leader of a partition.
     CUT_OFF_LOG_CLIENTS(Reach.LOGS, Need.NETWORK),
     /// Kafka connections announce requests, send half of them, or fetch and do not read.
     STALLED_CLIENT(Reach.LOGS, Need.NOTHING),
@@ -108,7 +108,7 @@ enum FaultKind {
         SEVERAL,
         /// Nodes that stop, leave or join on request.
         MEMBERS,
-        /// Named logs or their clients. Its checks rely on there being no other fault.
+        /// Partitions or their clients. Its checks rely on there being no other fault.
         LOGS
     }
 

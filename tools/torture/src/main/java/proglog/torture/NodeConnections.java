@@ -101,7 +101,7 @@ final class NodeConnections implements AutoCloseable {
         }
     }
 
-    /// Makes a call one for the named log `name`.
+    /// Makes a call one for the partition `name`.
     static ClientInterceptor naming(String name) {
         Metadata log = new Metadata();
         log.put(Metadata.Key.of("proglog-log", Metadata.ASCII_STRING_MARSHALLER), name);

@@ -23,7 +23,7 @@ import proglog.torture.transactions.OtherClient;
 import proglog.torture.transactions.Route;
 import proglog.torture.transactions.TransactionLoad;
 
-/// The named logs of a run: a [PartitionWriter] for each, [KafkaClients] with a topic, and an
+/// The partitions of a run: a [PartitionWriter] for each, [KafkaClients] with a topic, and an
 /// operator who moves their replicas and changes their retention. For one thread only.
 final class PartitionClients {
 
@@ -180,7 +180,7 @@ final class PartitionClients {
                                         context.connections()
                                                 .permitsAskingFor(node.number(), name));
         if (!context.patience().await(areInForce)) {
-            throw new IOException("the nodes reject the ACL for named logs: see the server logs");
+            throw new IOException("the nodes reject the ACL for partitions: see the server logs");
         }
     }
 
@@ -245,11 +245,11 @@ final class PartitionClients {
         try {
             if (random.nextInt(3) == 0) {
                 operator.retainFor(log.getName(), random.nextInt(30, 1000));
-                context.figures().count("retentions of named logs changed");
+                context.figures().count("retentions of partitions changed");
                 context.history().note(log.getName() + " has another retention");
             } else {
                 var _ = operator.client().logs().move(log.getName(), from, Optional.empty());
-                context.figures().count("replicas of named logs moved");
+                context.figures().count("replicas of partitions moved");
                 context.history().note("%s leaves %s".formatted(log.getName(), from));
             }
         } catch (CommitLogException | IllegalArgumentException | IllegalStateException _) {
@@ -280,7 +280,7 @@ final class PartitionClients {
                     .forEach(violations::add);
             context.figures()
                     .raise(
-                            "longest stall of a named log while one node at most was sick, ms",
+                            "longest stall of a partition while one node at most was sick, ms",
                             writer.advances().longestStall(promised).toMillis());
         }
     }

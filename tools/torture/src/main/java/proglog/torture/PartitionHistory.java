@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import proglog.loadbalance.Message;
 
-/// What the only writer of a named log was told since the log's creation. For one thread only.
+/// What the only writer of a partition was told since the log's creation. For one thread only.
 final class PartitionHistory {
 
     private final String name;
@@ -56,10 +56,10 @@ final class PartitionHistory {
             String evidence = "%s has '%s' at %s".formatted(name, message.value().toUtf8(), offset);
             if (found.putIfAbsent(message, offset) != null) {
                 return List.of(
-                        new Violation("a named log stores a record once", evidence + " again"));
+                        new Violation("a partition stores a record once", evidence + " again"));
             } else if (!acknowledged.containsKey(message) && !inDoubt.containsKey(message)) {
                 broken.putIfAbsent(
-                        "a named log has no record that was rejected, or sent to another",
+                        "a partition has no record that was rejected, or sent to another",
                         evidence);
             } else if (inDoubt.getOrDefault(message, Optional.empty()).orElse(offset) != offset) {
                 broken.putIfAbsent("a conditional append gets its offset or none", evidence);
@@ -68,7 +68,7 @@ final class PartitionHistory {
         acknowledged.forEach((message, offset) -> {
             if (!offset.equals(found.get(message))) {
                 broken.putIfAbsent(
-                        "a named log loses no acknowledged record",
+                        "a partition loses no acknowledged record",
                         "%s lacks '%s' at %s".formatted(name, message.value().toUtf8(), offset));
             }
         });

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import proglog.Bytes;
 
-/// The records, positions and commits that were acknowledged in each named log, for comparison with
+/// The records, positions and commits that were acknowledged in each partition, for comparison with
 /// a restored backup. For many threads.
 final class PartitionLedger {
 

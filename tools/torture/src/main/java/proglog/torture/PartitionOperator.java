@@ -22,7 +22,7 @@ import proglog.logs.v1.Retention;
 import proglog.torture.progress.Patience;
 import proglog.torture.progress.Wait;
 
-/// Creates, inspects and deletes named logs with the client library. For many threads.
+/// Creates, inspects and deletes partitions with the client library. For many threads.
 ///
 /// A thread that moves replicas or changes a retention holds its monitor, so that a fault of the
 /// logs sees no other such change.

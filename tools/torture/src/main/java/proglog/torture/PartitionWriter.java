@@ -47,7 +47,7 @@ final class PartitionWriter {
         while (!context.isOver()) {
             NamedLog log = operator.create(name);
             PartitionLedger.Life ledger = context.ledger().created(name);
-            context.figures().count("named logs created");
+            context.figures().count("partitions created");
             Deadline end = Deadline.after(life.multipliedBy(1 + random.nextInt(9)).dividedBy(5));
             PartitionHistory history = new PartitionHistory(name);
             boolean hasPosition = false;
@@ -81,7 +81,7 @@ final class PartitionWriter {
                             : log.append(message);
             history.acknowledged(message, offset);
             ledger.acknowledged(offset, message.value());
-            context.figures().count("records acknowledged in named logs");
+            context.figures().count("records acknowledged in partitions");
             advances.add(context.history().now());
         } catch (UnexpectedEndException refused) {
             history.refused(refused.end()).ifPresent(violations::add);

@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ProduceResponse;
 import proglog.Deadline;
 
-/// Measures how long a cluster with named logs takes to recover: until every partition of a topic
+/// Measures how long a cluster with topics takes to recover: until every partition of a topic
 /// has acknowledged an append, and until every node is ready. One thread measures at a time.
 ///
 /// It sends its appends to every node, so the times do not include a client's backoff or its search

@@ -33,7 +33,7 @@ import proglog.logs.v1.LogInfo;
 import proglog.torture.progress.Patience;
 import proglog.torture.progress.Wait;
 
-/// What an operator does to named logs under load, while no other fault runs. For many threads.
+/// What an operator does to partitions under load, while no other fault runs. For many threads.
 record ReplicaFaults(
         TortureCluster cluster,
         PartitionOperator operator,

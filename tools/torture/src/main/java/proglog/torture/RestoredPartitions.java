@@ -14,7 +14,7 @@ import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogsGrpc;
 import proglog.torture.progress.Patience;
 
-/// Compares the named logs and groups of a restored node with the ledger. For one thread only.
+/// Compares the partitions and groups of a restored node with the ledger. For one thread only.
 ///
 /// @param client a client of the restored node
 record RestoredPartitions(Proglog client, RunFigures figures, Patience patience) {
@@ -42,7 +42,7 @@ record RestoredPartitions(Proglog client, RunFigures figures, Patience patience)
         }
         List<Message> records = PartitionOperator.readAll(client.log(log.name()), patience);
         var _ = patience.await(() -> log.compare(positions(log.name())).isEmpty());
-        figures.count("named logs compared in restored backups");
+        figures.count("partitions compared in restored backups");
         log.positions()
                 .keySet()
                 .forEach(name ->

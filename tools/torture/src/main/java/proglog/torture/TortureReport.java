@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// @param machine processors and operating system
 /// @param leftOut faults that are not possible on this machine, with the reason
 /// @param faults results by kind of fault
-/// @param recoveries the times of each recovery, in a run with named logs
+/// @param recoveries the times of each recovery, in a run with partitions
 /// @param operations number of operations by outcome, and other figures
 /// @param records number of acknowledged records
 /// @param terms number of terms in which appends were acknowledged

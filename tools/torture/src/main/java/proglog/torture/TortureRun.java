@@ -245,7 +245,7 @@ final class TortureRun {
         Optional<String> sickLogs = named.awaitWhole();
         if (sickLogs.isPresent()) {
             violations.add(
-                    "every named log gets its replicas back",
+                    "every partition gets its replicas back",
                     "after %s: %s".formatted(after, sickLogs.get()));
             violations.dumpThreads();
             return false;

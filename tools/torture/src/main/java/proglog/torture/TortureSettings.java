@@ -20,8 +20,8 @@ import java.util.Set;
 /// @param budget their retention
 /// @param engine the consensus engine
 /// @param accessList directory of model.conf and policy.csv
-/// @param logs number of named logs
-/// @param goal for the recovery of a run with named logs
+/// @param logs number of partitions
+/// @param goal for the recovery of a run with partitions
 /// @param grows whether the run begins with the scenario of [Growth]
 /// @param hasTransactions whether transactional clients run
 /// @param strain idle partitions and busy cores

@@ -24,9 +24,9 @@ import proglog.topics.partition.Partition;
 /// are stored and finished in their order. An append waits for no other partition, so a partition
 /// without a majority holds only its own memory. Only the connection's thread uses this class,
 /// except that any thread reports a commit.
-final class Appends implements EarlySteps {
+final class AppendsInFlight implements EarlySteps {
 
-    private static final AttributeKey<Appends> KEY = AttributeKey.valueOf("proglog.appends");
+    private static final AttributeKey<AppendsInFlight> KEY = AttributeKey.valueOf("proglog.appends");
 
     private final Connection connection;
     private final PipelineOrder order = new PipelineOrder();
@@ -37,14 +37,14 @@ final class Appends implements EarlySteps {
     /// @param isDue completes when `finish` can run without blocking
     private record InFlight(CompletableFuture<?> isDue, Runnable finish) {}
 
-    private Appends(Connection connection) {
+    private AppendsInFlight(Connection connection) {
         this.connection = connection;
     }
 
-    static Appends on(Connection connection) {
+    static AppendsInFlight on(Connection connection) {
         var attribute = connection.client().channel().attr(KEY);
         if (attribute.get() == null) {
-            Appends appends = new Appends(connection);
+            AppendsInFlight appends = new AppendsInFlight(connection);
             connection.attach(appends);
             attribute.set(appends);
         }

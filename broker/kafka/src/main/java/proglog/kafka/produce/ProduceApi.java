@@ -112,7 +112,7 @@ public final class ProduceApi {
         ProduceResponseData response = new ProduceResponseData();
         LeaderHints hints = new LeaderHints(metadata, arrival, request.version());
         var found = new IdentityHashMap<PartitionProduceResponse, PartitionEntry>(2);
-        Appends appends = Appends.on(connection);
+        AppendsInFlight appends = AppendsInFlight.on(connection);
         FaultyRecords faulty = new FaultyRecords();
         Enlistment enlistment =
                 new Enlistment(transactions, ids, data, request.version(), connection);
@@ -190,7 +190,7 @@ public final class ProduceApi {
         private final Duration timeout;
         private final Duration stuck;
         private final Connection connection;
-        private final Appends appends;
+        private final AppendsInFlight appends;
         private final ProduceResult result;
         private final Optional<MinInSync> strict;
         private final CompletableFuture<Long> stored = new CompletableFuture<>(); // if it is strict
@@ -200,7 +200,7 @@ public final class ProduceApi {
                 Partition partition,
                 ProduceRequestData request,
                 Connection connection,
-                Appends appends,
+                AppendsInFlight appends,
                 ProduceResult result) {
             this.strict =
                     Optional.of(new MinInSync(metadata, state, partition))

@@ -5,7 +5,7 @@
 /// codec ([Recompression]). [Enlistment] opens the producer's transaction in the partitions, and
 /// [ProduceResult] turns a failure into one of Kafka's errors.
 ///
-/// [Appends] holds what one connection has in flight, with a pipeline for each partition.
+/// [AppendsInFlight] holds what one connection has in flight, with a pipeline for each partition.
 /// [PipelineOrder] keeps a batch from overtaking an earlier one that its producer will retry.
 ///
 /// **Invariant.** An acknowledgement means that a majority of the replicas has synced the batch,

@@ -8,9 +8,9 @@ import proglog.kafka.network.Connection;
 /// An append that ends when the test completes `result`.
 public record PendingAppend(CompletableFuture<OffsetRange> result) implements Appender.Begun {
 
-    /// Adds this append to the [Appends] of `connection`, on that connection's thread.
+    /// Adds this append to the [AppendsInFlight] of `connection`, on that connection's thread.
     public void begin(Connection connection, Object partition, Runnable finish) {
-        Appends.on(connection).afterCommit(partition, this, finish);
+        AppendsInFlight.on(connection).afterCommit(partition, this, finish);
     }
 
     @Override

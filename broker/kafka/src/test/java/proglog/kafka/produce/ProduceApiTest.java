@@ -360,7 +360,7 @@ final class ProduceApiTest {
         RequestHandler afterAnElection =
                 (request, connection) -> {
                     if (sent++ == 0) {
-                        Appends.on(connection)
+                        AppendsInFlight.on(connection)
                                 .order()
                                 .of(
                                         new RequestedTopic("orders", Optional.empty()),

@@ -28,7 +28,7 @@ import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Producer;
 import proglog.loadbalance.Proglog;
 
-/// What named logs cost, on three nodes of chapter 10. For one thread only.
+/// What partitions cost, on three nodes of chapter 10. For one thread only.
 ///
 /// @param checkout a built one, whose default log is compared with ours
 record PartitionLoads(Optional<Path> checkout) implements Measurement {
@@ -109,7 +109,7 @@ record PartitionLoads(Optional<Path> checkout) implements Measurement {
                         Map.of()),
                 Figure.of(
                         "logs-spread",
-                        "100-byte records in batches: spread over %s named logs, over one"
+                        "100-byte records in batches: spread over %s partitions, over one"
                                 .formatted(BUSY),
                         "ratio",
                         rounds.ratios(0, 1),
@@ -120,7 +120,7 @@ record PartitionLoads(Optional<Path> checkout) implements Measurement {
                                 rounds.median(1))),
                 Figure.of(
                         "logs-named",
-                        "the same: one named log over the default log",
+                        "the same: one partition over the default log",
                         "ratio",
                         rounds.ratios(1, 2),
                         Map.of("defaultRecordsPerSecond", rounds.median(2))));
