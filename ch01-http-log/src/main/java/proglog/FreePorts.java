@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 ///
 /// The ports lie below the range from which operating systems assign ports, so that no other
 /// program gets one before the server starts, or while it is restarted. JVMs that run side by side
-/// can be numbered by the system property `proglog.ports.share`: each then keeps to its own tenth of them.
+/// can be numbered by the system property `proglog.ports.share`: each then keeps to its own tenth
+/// of them.
 public final class FreePorts {
 
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");

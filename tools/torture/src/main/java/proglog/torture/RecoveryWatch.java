@@ -14,8 +14,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ProduceResponse;
 import proglog.Deadline;
 
-/// Measures how long a cluster with topics takes to recover: until every partition of a topic
-/// has acknowledged an append, and until every node is ready. One thread measures at a time.
+/// Measures how long a cluster with topics takes to recover: until every partition of a topic has
+/// acknowledged an append, and until every node is ready. One thread measures at a time.
 ///
 /// It sends its appends to every node, so the times do not include a client's backoff or its search
 /// for the leaders.

@@ -26,7 +26,8 @@ import proglog.topics.partition.Partition;
 /// except that any thread reports a commit.
 final class AppendsInFlight implements EarlySteps {
 
-    private static final AttributeKey<AppendsInFlight> KEY = AttributeKey.valueOf("proglog.appends");
+    private static final AttributeKey<AppendsInFlight> KEY =
+            AttributeKey.valueOf("proglog.appends");
 
     private final Connection connection;
     private final PipelineOrder order = new PipelineOrder();

@@ -1,7 +1,5 @@
 package proglog.topics.transactions;
 
-import proglog.consensus.jraft.JRaftGroups;
-import proglog.Deadline;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,6 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.Deadline;
 import proglog.LogCursor;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
@@ -44,6 +43,7 @@ import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.ConsensusConfig;
 import proglog.consensus.PeerNetwork;
+import proglog.consensus.jraft.JRaftGroups;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.grpc.RejectedException;
 import proglog.storage.DurableFiles;

@@ -24,7 +24,6 @@ import proglog.consensus.jraft.log.RaftLog;
 import proglog.consensus.jraft.rpc.JRaftOptions;
 import proglog.consensus.jraft.snapshots.SavedSnapshot;
 import proglog.consensus.jraft.snapshots.SnapshotFiles;
-import proglog.consensus.jraft.snapshots.SnapshotLinks;
 import proglog.consensus.jraft.snapshots.SnapshotState;
 
 /// Restore and recovery of a node's files.
