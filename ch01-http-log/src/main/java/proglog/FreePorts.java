@@ -46,11 +46,12 @@ public final class FreePorts {
     }
 
     /// The same within `[from, to)`. Throws an `IllegalStateException` if it finds none.
-    public static List<Integer> row(int count, int from, int to) {
+    public static synchronized List<Integer> row(int count, int from, int to) {
         for (int attempt = 0; attempt < to - from; attempt++) {
-            int first = from + Math.floorMod(tried.getAndAdd(count), to - from);
+            int first = from + Math.floorMod(tried.getAndIncrement(), to - from);
             List<Integer> row = IntStream.range(first, first + count).boxed().toList();
             if (first + count <= to && row.stream().allMatch(FreePorts::isFree)) {
+                tried.addAndGet(count - 1);
                 return row;
             }
         }

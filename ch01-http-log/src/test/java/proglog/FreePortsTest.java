@@ -42,6 +42,16 @@ final class FreePortsTest {
     }
 
     @Test
+    void areFoundWhereverTheOnlyRowBegins() {
+        List<Integer> only = FreePorts.row(4);
+        for (int shift = 0; shift < 4; shift++) {
+            var _ = FreePorts.any();
+
+            assertThat(FreePorts.row(4, only.getFirst(), only.getLast() + 1)).isEqualTo(only);
+        }
+    }
+
+    @Test
     void includeNoneThatIsTaken() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             int port = taken.getLocalPort();
