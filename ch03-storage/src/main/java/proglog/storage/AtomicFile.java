@@ -140,7 +140,9 @@ public final class AtomicFile implements AutoCloseable {
         Files.write(draft, contents.toByteArray());
         try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
             permit(draft, mode);
-            channel.force(true);
+            if (!UnsyncedDirectory.contains(draft)) {
+                channel.force(true);
+            }
         }
     }
 

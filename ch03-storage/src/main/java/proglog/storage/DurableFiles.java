@@ -1,5 +1,6 @@
 package proglog.storage;
 
+import java.io.FileDescriptor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,8 +13,8 @@ import java.nio.file.StandardOpenOption;
 
 /// Changes files and directories so that a power failure does not undo the change.
 ///
-/// Each method returns when the change is on the disk. An interrupt breaks none of them off: the
-/// thread finds it set afterwards.
+/// Each method returns when the change is on the disk, except in an [UnsyncedDirectory]. An
+/// interrupt breaks none of them off: the thread finds it set afterwards.
 public final class DurableFiles {
 
     private static final Disk DISK = new LocalDisk();
@@ -27,9 +28,19 @@ public final class DurableFiles {
         }
     }
 
+    /// The same for a `file` that is `open`.
+    public static void sync(Path file, FileDescriptor open) throws IOException {
+        if (!UnsyncedDirectory.contains(file)) {
+            open.sync();
+        }
+    }
+
     /// Syncs the names in `directory`. They change when a file in it is created, renamed or
     /// deleted.
     public static void syncDirectory(Path directory) throws IOException {
+        if (UnsyncedDirectory.contains(directory)) {
+            return;
+        }
         try {
             Uninterrupted.run(() -> {
                 try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {

@@ -24,11 +24,13 @@ final class UninterruptibleFile implements DataFile {
     private final Path path;
     private final AsynchronousFileChannel channel;
     private final Runnable closed;
+    private final boolean syncs;
 
     private UninterruptibleFile(Path path, AsynchronousFileChannel channel) {
         this.path = path;
         this.channel = channel;
         this.closed = OpenFiles.opened(path);
+        this.syncs = !UnsyncedDirectory.contains(path);
     }
 
     static UninterruptibleFile open(Path path, OpenOption... options) throws IOException {
@@ -65,7 +67,9 @@ final class UninterruptibleFile implements DataFile {
 
     @Override
     public void force() throws IOException {
-        channel.force(false);
+        if (syncs) {
+            channel.force(false);
+        }
     }
 
     @Override

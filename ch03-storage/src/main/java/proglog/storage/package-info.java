@@ -19,7 +19,8 @@
 /// **The classes.** Read [Frame], [Store], [Index] and [Segment] first, then [LogWriter],
 /// [Recovery] and [SegmentedLog]. The commands are in the package `cli`. The other classes are for:
 ///
-/// - Settings and events: [SegmentedLogConfig], [SyncPolicy] and [StorageListener].
+/// - Settings and events: [SegmentedLogConfig], [SyncPolicy], [UnsyncedDirectory] and
+///   [StorageListener].
 /// - The files' formats, and reading them: [StoreHeader], [IndexFooter], [LogLoader] and
 ///   [SegmentCursor].
 /// - Deleting records: [Truncation], and [AgeLimit] with a [RetentionClock] that distrusts the

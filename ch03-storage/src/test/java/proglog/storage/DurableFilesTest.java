@@ -37,6 +37,22 @@ final class DurableFilesTest {
                 .isInstanceOf(NoSuchFileException.class);
     }
 
+    // Only a sync would notice that a directory is missing.
+    @Test
+    void syncsNothingInAnUnsyncedDirectoryWhileThatIsOpen() throws IOException {
+        Path inside = folder.resolve("scratch/missing");
+        try (var _ = UnsyncedDirectory.open(folder.resolve("scratch"))) {
+            DurableFiles.syncDirectory(inside);
+
+            for (String beside : List.of("scratch-2", "scratch/../other")) {
+                assertThatThrownBy(() -> DurableFiles.syncDirectory(folder.resolve(beside)))
+                        .isInstanceOf(NoSuchFileException.class);
+            }
+        }
+        assertThatThrownBy(() -> DurableFiles.syncDirectory(inside))
+                .isInstanceOf(NoSuchFileException.class);
+    }
+
     @Test
     void createsMissingParents() throws IOException {
         Path directory = folder.resolve("a/b/c");

@@ -23,6 +23,7 @@ import proglog.kafka.KafkaConfig;
 import proglog.security.Security;
 import proglog.security.TlsFiles;
 import proglog.security.cli.CertsCommand;
+import proglog.storage.UnsyncedDirectory;
 import proglog.topics.Topics;
 
 /// A node without an admin port and without gossip, which would need flags for the JVM. Only this
@@ -69,9 +70,10 @@ final class EmbeddedNode {
                 String.valueOf(FreePorts.any()),
                 (chosen, free) -> chosen.equals("0") ? free : chosen);
         AgentConfig config = AgentConfig.of(Configuration.withoutFile(settings, Map.of()));
-        makeCertificates(folder.certificates());
         Parts parts = new Parts();
         try {
+            parts.add(UnsyncedDirectory.open(folder.path()), UnsyncedDirectory::close);
+            makeCertificates(folder.certificates());
             EmbeddedNode node = new EmbeddedNode(folder, config, parts);
             if (own.containsKey(Setting.KAFKA_PORT.key())) {
                 var unused = node.kafkaAddress();

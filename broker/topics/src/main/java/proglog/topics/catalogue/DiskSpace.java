@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import proglog.storage.DurableFiles;
 
 /// Keeps room on the node's disk for what frees room or ends a transaction, because each of those
 /// is itself an entry in a Raft log. Thread-safe.
@@ -181,7 +182,8 @@ public final class DiskSpace {
             if (bytes < file.length()) {
                 reserved = bytes; // first, so that no append counts on the freed bytes
                 file.setLength(bytes);
-                file.getFD().sync(); // a journal frees the blocks when it is written
+                // a journal frees the blocks when it is written
+                DurableFiles.sync(reserve.toPath(), file.getFD());
             } else {
                 file.seek(file.length());
                 file.write(new byte[(int) (bytes - file.length())]); // a hole would take no room

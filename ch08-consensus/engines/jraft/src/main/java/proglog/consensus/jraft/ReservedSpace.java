@@ -13,6 +13,7 @@ import proglog.consensus.jraft.log.RaftLog;
 import proglog.consensus.jraft.threads.GroupThreads;
 import proglog.consensus.jraft.threads.Quiescence;
 import proglog.consensus.jraft.threads.SharedTimer;
+import proglog.storage.DurableFiles;
 import proglog.storage.SegmentInfo;
 
 /// A file that only takes up room, so that retention can free a full disk. Thread-safe.
@@ -117,7 +118,8 @@ final class ReservedSpace {
                 open.write(new byte[(int) (bytes - length)]); // a hole would take no room
             } else if (bytes < length) {
                 open.setLength(bytes);
-                open.getFD().sync(); // a journal frees the blocks when it is written
+                // a journal frees the blocks when it is written
+                DurableFiles.sync(file.toPath(), open.getFD());
             }
         } catch (IOException e) { // then retention has to do with the room that there is
             logger.debug("{} could not be resized to {} bytes", file, bytes, e);

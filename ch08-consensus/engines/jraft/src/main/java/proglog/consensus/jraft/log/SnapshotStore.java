@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import proglog.storage.DurableFiles;
 import proglog.storage.StoreStream;
 
 /// A store in a snapshot, which needs it only up to the snapshot's entry. Immutable.
@@ -49,7 +50,7 @@ public record SnapshotStore(Path file, long index) {
         if (needed < Files.size(file)) {
             try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
                 open.setLength(needed);
-                open.getFD().sync();
+                DurableFiles.sync(file, open.getFD());
             }
         }
     }

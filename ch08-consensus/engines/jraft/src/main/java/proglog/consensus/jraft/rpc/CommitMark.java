@@ -19,6 +19,7 @@ import proglog.consensus.jraft.threads.Mailbox;
 import proglog.consensus.jraft.threads.Quiescence;
 import proglog.consensus.jraft.threads.SharedTimer;
 import proglog.consensus.jraft.threads.Workers;
+import proglog.storage.DurableFiles;
 import proglog.storage.PortableFiles;
 
 /// The last entry on this disk that is known to be committed, also after a restart. Thread-safe.
@@ -107,7 +108,7 @@ public final class CommitMark implements AutoCloseable {
                     open.write(encode(now));
                     if (isLast) {
                         open.setLength(BYTES);
-                        open.getFD().sync();
+                        DurableFiles.sync(file, open.getFD());
                     }
                 }
                 written = now.index();
