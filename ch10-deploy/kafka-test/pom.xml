@@ -17,7 +17,6 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <spring.version>7.1.1</spring.version>
     <node>${project.build.outputDirectory}/proglog/kafkatest/node</node>
     <!-- The node's jars are there only after packaging. -->
     <tests.phase>integration-test</tests.phase>
@@ -84,7 +83,7 @@
       </exclusions>
       <scope>provided</scope>
     </dependency>
-    <!-- It has to be packaged before this module. -->
+    <!-- The classes that run in the child process use these two. -->
     <dependency>
       <groupId>dev.proglog</groupId>
       <artifactId>ch10-deploy</artifactId>
@@ -94,11 +93,16 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -115,7 +119,7 @@
 
   <build>
     <plugins>
-      <!-- The node's jars and flags become resources, with their list and their checksum: see NodeJars. -->
+      <!-- The node's jars become resources, and so does a jar of the kit's own classes for the child process. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
@@ -131,21 +135,35 @@
                 <copy todir="${node}">
                   <fileset dir="${project.basedir}/../target/lib"/>
                   <fileset dir="${project.basedir}/../target" includes="ch10-deploy-${project.version}.jar"/>
-                  <fileset dir="${project.basedir}/../../tools/launcher" includes="jvm.flags,dev.flags"/>
                   <fileset dir="${project.basedir}/.." includes="THIRD-PARTY.md"/>
                 </copy>
-                <checksum algorithm="SHA-1" totalproperty="checksum" todir="${project.build.directory}/checksums" forceoverwrite="true">
-                  <fileset dir="${node}"/>
-                </checksum>
-                <pathconvert property="jars" pathsep=",">
-                  <sort>
-                    <fileset dir="${node}" includes="*.jar"/>
-                  </sort>
-                  <flattenmapper/>
-                </pathconvert>
-                <echo file="${node}/checksum" message="${checksum}"/>
-                <echo file="${node}/jars" message="${jars}"/>
+                <jar destfile="${node}/kafka-test-host.jar" modificationtime="${project.build.outputTimestamp}">
+                  <fileset dir="${project.build.outputDirectory}" includes="**/*.class"/>
+                </jar>
               </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The launcher adds the flags, and lists all files in the order of its own command: see NodeJars. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>command</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java25}</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/../../tools/launcher/src/main/java/proglog/launcher/TestKitFiles.java</argument>
+                <argument>${project.basedir}/../..</argument>
+                <argument>${node}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

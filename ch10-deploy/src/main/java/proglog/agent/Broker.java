@@ -142,7 +142,7 @@ final class Broker {
     }
 
     /// Opens Kafka's port for everyone, and serves its fault rules on the admin port.
-    void serveKafkaForDev(
+    KafkaPort serveKafkaForDev(
             List<DevListener> listeners, int autoCreate, String clusterId, AdminServer admin)
             throws IOException {
         KafkaPort port =
@@ -153,5 +153,6 @@ final class Broker {
         for (String path : List.of("/faults", "/faults/")) {
             admin.route(path, Map.of("GET", faults, "POST", faults, "DELETE", faults));
         }
+        return port;
     }
 }

@@ -27,6 +27,7 @@ import proglog.http.Handler;
 import proglog.http.Request;
 import proglog.http.Response;
 import proglog.kafka.DevListener;
+import proglog.kafka.KafkaPort;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
 import proglog.observability.HealthWatch;
@@ -66,6 +67,12 @@ public final class DevNode {
     private final Health health = new Health();
     private final TopicServer logs = new TopicServer();
 
+    /// A node that serves.
+    ///
+    /// @param failure like [Agent#failure]
+    /// @param kafka its port for Kafka's clients
+    public record Started(CompletableFuture<String> failure, KafkaPort kafka) {}
+
     private DevNode(AgentConfig config, Telemetry telemetry, Parts parts) {
         this.config = config;
         this.parts = parts;
@@ -73,12 +80,11 @@ public final class DevNode {
     }
 
     /// Starts the node of `proglog dev`, whose clients need no certificate and may do everything.
-    /// Adds its components to `parts`, also if it fails. Returns when the node serves, with a
-    /// future like [Agent#failure].
+    /// Adds its components to `parts`, also if it fails. Returns when the node serves.
     ///
     /// @param peer for the Raft port on loopback, where the node calls itself
     /// @param kafkaClusterId what Kafka's clients are told
-    public static CompletableFuture<String> start(
+    public static Started start(
             Configuration settings,
             CompletableFuture<MutualTls> peer,
             List<DevListener> listeners,
@@ -97,11 +103,11 @@ public final class DevNode {
         codecs.await();
         broker.serveHttp(admin, AdminPort.console(config, chosen, admin, telemetry));
         int autoCreate = SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE));
-        broker.serveKafkaForDev(listeners, autoCreate, kafkaClusterId, admin);
+        KafkaPort kafka = broker.serveKafkaForDev(listeners, autoCreate, kafkaClusterId, admin);
         var _ = Deadline.after(START).poll(POLL_PERIOD, () -> node.logs.starting().isEmpty());
         node.health.started();
         parts.add(HealthWatch.start(node.health, Duration.ofSeconds(1)), HealthWatch::close);
-        return broker.failure();
+        return new Started(broker.failure(), kafka);
     }
 
     /// Starts the node of the test kit, which `clients` guards and which has no admin port. Adds

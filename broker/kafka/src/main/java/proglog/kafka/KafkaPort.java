@@ -71,6 +71,7 @@ public final class KafkaPort implements AutoCloseable {
     private final Apis apis;
     private final MetadataCache metadata;
     private final FaultRules faults = new FaultRules();
+    private final DevFetches fetches;
 
     /// @param security absent on `proglog dev`
     /// @param usersFile absent if nobody can log in
@@ -85,6 +86,7 @@ public final class KafkaPort implements AutoCloseable {
     private KafkaPort(Setup setup, Topics topics, Meter meter, Parts parts) throws IOException {
         this.parts = parts;
         this.metadata = topics.metadata();
+        this.fetches = new DevFetches(metadata);
         this.security = setup.security();
         this.handshakes = security.map(files -> new Handshakes(setup.tls(), files.tls()));
         this.admitsAnonymous = setup.tls().clientAuth() != KafkaTls.ClientAuth.REQUIRED;
@@ -234,7 +236,7 @@ public final class KafkaPort implements AutoCloseable {
                                 client.peer().getAddress()));
         return security.isPresent()
                 ? handler
-                : new FaultyRequests(new DevRequests(handler), faults, metadata);
+                : new FaultyRequests(new DevRequests(handler, fetches), faults, metadata);
     }
 
     // Empty if a client of `protocol` cannot log in.
@@ -256,6 +258,12 @@ public final class KafkaPort implements AutoCloseable {
     /// Serves the fault rules, at `/faults` and below. Only a port of [#startForDev] obeys them.
     public Handler faults() {
         return new FaultRoute(faults);
+    }
+
+    /// How many connected clients with `clientId` have fetched from that partition. Only a port of
+    /// [#startForDev] knows.
+    public long fetchers(String clientId, String topic, int partition) {
+        return fetches.count(clientId, topic, partition);
     }
 
     /// Whether the users in effect match their file; false after an invalid change.

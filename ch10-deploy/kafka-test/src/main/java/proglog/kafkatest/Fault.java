@@ -2,14 +2,14 @@ package proglog.kafkatest;
 
 import java.util.OptionalInt;
 
-/// A fault rule of a [TestBroker]. It ends with the node's process. Thread-safe.
+/// A fault rule of a [TestBroker]. It ends when its broker is killed. Thread-safe.
 public final class Fault {
 
-    private final NodeProcess node;
+    private final NodeRun node;
     private final String path;
     private OptionalInt finalHits = OptionalInt.empty(); // guarded by this
 
-    Fault(NodeProcess node, int id) {
+    Fault(NodeRun node, int id) {
         this.node = node;
         this.path = "/faults/" + id;
     }

@@ -11,15 +11,18 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
-/// The files of a test broker. This JVM holds a lock in them. If it is killed together with the
-/// node, or while the node is down, the next broker on this machine deletes them. Not thread-safe.
-record NodeDirectory(Path path, FileChannel lock) implements AutoCloseable {
+/// The files of this JVM's brokers, which the [Host] deletes at its end. This JVM holds a lock in
+/// them for as long as it keeps this object. If it is killed together with the host, the next host
+/// on this machine deletes them. Immutable.
+record NodeDirectory(Path path, FileChannel lock) {
 
     private static final String PREFIX = "proglog-kafka-test-";
-    private static final String LOCK = ".owner"; // the node ignores hidden files
+    private static final String LOCK = ".owner";
 
     static NodeDirectory create(Path parent) throws IOException {
         String own = PREFIX + ProcessHandle.current().pid() + "-";
@@ -52,25 +55,26 @@ record NodeDirectory(Path path, FileChannel lock) implements AutoCloseable {
                 }
             }
         } catch (IOException | UncheckedIOException | IllegalStateException inUse) {
-            // Its node, or another broker, is deleting it.
+            // Its own host, or another one, is deleting it.
         }
     }
 
+    /// Deletes all that it can: Windows keeps the libraries that a process has loaded. The lock's
+    /// file stays with such a rest, which so counts as abandoned.
     static void delete(Path tree) throws IOException {
+        Path lock = tree.resolve(LOCK);
+        List<Path> left = new ArrayList<>();
         try (Stream<Path> files = Files.exists(tree) ? Files.walk(tree) : Stream.empty()) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
+                if (!file.equals(tree) && !file.equals(lock) && !file.toFile().delete()) {
+                    left.add(file);
+                }
             }
         }
-    }
-
-    @Override
-    public void close() {
-        try {
-            lock.close();
-            delete(path);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(path + " is left behind: " + failure, failure);
+        for (Path file : left) {
+            Files.deleteIfExists(file); // says why it fails
         }
+        Files.deleteIfExists(lock);
+        Files.deleteIfExists(tree);
     }
 }

@@ -6,9 +6,11 @@ import static java.util.stream.Collectors.joining;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
@@ -17,16 +19,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.UUID;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 
-/// The node's jars, which are resources of the kit, as files in the user's cache. Immutable.
+/// The node's jars and flags, which are resources of the kit, as files in the user's cache.
+/// Immutable.
 ///
-/// The name of their `directory` is their checksum. It appears by one rename, so builds that run
-/// side by side see all of it or nothing.
-record NodeJars(Path directory) {
+/// The resource `files` has the checksum and the name of each, in the order in which `./proglog
+/// dev` passes them to Java. The `directory` is named after that list. Each file appears by one
+/// rename, so builds that run side by side see all of it or nothing.
+record NodeJars(Path directory, List<String> names) {
 
     private static final Duration UNUSED = Duration.ofDays(30);
-    private static final List<String> FLAGS = List.of("jvm.flags", "dev.flags");
 
     /// In the cache of `./proglog`, or among the temporary files if there is no home to write to.
     static NodeJars unpack() throws IOException {
@@ -47,7 +52,11 @@ record NodeJars(Path directory) {
         Path fresh = Files.createTempDirectory(parent, "proglog-jars-");
         var user = Files.getOwner(fresh);
         Path own = parent.resolve("proglog-jars-of-" + user.getName().replaceAll("\\W", "_"));
-        publish(fresh, own);
+        try {
+            Files.move(fresh, own);
+        } catch (FileSystemException exists) {
+            Files.delete(fresh);
+        }
         if (Files.isSymbolicLink(own) || !Files.getOwner(own).equals(user)) {
             throw new IOException(
                     own + " belongs to another user; set XDG_CACHE_HOME to a directory of yours");
@@ -55,48 +64,48 @@ record NodeJars(Path directory) {
         return own;
     }
 
+    /// Writes each file that is missing or corrupt.
     static NodeJars unpack(Path cache) throws IOException {
-        Path directory = cache.resolve(text("checksum").strip());
-        if (!Files.isDirectory(directory)) {
-            Path draft = Files.createTempDirectory(cache, "draft-");
-            try {
-                fill(draft);
-                publish(draft, directory);
-            } finally {
-                NodeDirectory.delete(draft);
-            }
-            deleteUnused(cache);
+        byte[] list;
+        try (InputStream in = resource("files")) {
+            list = in.readAllBytes();
         }
-        Files.setLastModifiedTime(directory, FileTime.from(Instant.now()));
-        return new NodeJars(directory);
-    }
-
-    private static void fill(Path draft) throws IOException {
-        List<String> all = new ArrayList<>(jars());
-        all.addAll(FLAGS);
-        for (String name : all) {
-            try (InputStream in = resource(name)) {
-                Files.copy(in, draft.resolve(name));
-            }
+        Path directory = cache.resolve(UUID.nameUUIDFromBytes(list).toString());
+        Files.setLastModifiedTime(Files.createDirectories(directory), FileTime.from(Instant.now()));
+        List<String> names = new ArrayList<>();
+        for (String line : new String(list, UTF_8).lines().toList()) {
+            String[] words = line.split(" ", 2);
+            names.add(words[1]);
+            restore(directory.resolve(words[1]), Long.parseLong(words[0]));
         }
+        deleteUnused(cache);
+        return new NodeJars(directory, names);
     }
 
-    private static List<String> jars() throws IOException {
-        return List.of(text("jars").strip().split(",", -1));
-    }
-
-    // Another build may have been faster.
-    private static void publish(Path draft, Path directory) throws IOException {
-        try {
-            if (!Files.isDirectory(directory)) {
-                Files.move(draft, directory, StandardCopyOption.ATOMIC_MOVE);
-            }
+    private static void restore(Path file, long checksum) throws IOException {
+        if (has(file, checksum)) {
+            return;
+        }
+        Path draft = Files.createTempFile(file.resolveSibling(""), "draft-", "");
+        try (InputStream in = resource(file.getFileName().toString())) {
+            Files.copy(in, draft, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failure) {
-            if (!Files.isDirectory(directory)) {
+            if (!has(file, checksum)) { // or else another build was faster, and has it open
                 throw failure;
             }
+        } finally {
+            Files.deleteIfExists(draft);
         }
-        NodeDirectory.delete(draft);
+    }
+
+    private static boolean has(Path file, long checksum) throws IOException {
+        try (var in = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return in.getChecksum().getValue() == checksum;
+        } catch (NoSuchFileException missing) {
+            return false;
+        }
     }
 
     // A directory loses its name first, so that no build finds a part of it.
@@ -121,29 +130,22 @@ record NodeJars(Path directory) {
                 .orElseThrow(() -> new IOException("the jar of proglog-kafka-test lacks " + name));
     }
 
-    private static String text(String name) throws IOException {
-        try (InputStream in = resource(name)) {
-            return new String(in.readAllBytes(), UTF_8);
-        }
-    }
-
-    /// Runs `proglog dev` with all its files in `data`, until its standard input ends.
-    List<String> command(Path java, Path data) throws IOException {
+    /// Runs the [Host] with all its files in `data`. Relative names keep the line short for
+    /// Windows.
+    ProcessBuilder host(Path java, Path data) throws IOException {
         List<String> command = new ArrayList<>(List.of(java.toString()));
-        FLAGS.forEach(name -> command.add("@" + directory.resolve(name)));
-        command.add("-Djava.io.tmpdir=" + Files.createDirectory(data.resolve(".tmp")));
+        names.stream().filter(name -> !isJar(name)).forEach(name -> command.add("@" + name));
+        command.add("-Djava.io.tmpdir=" + Files.createDirectories(data.resolve("tmp")));
         // The child runs only the kit's own jars, and verifying them takes an eighth of its start.
         command.add("-XX:-BytecodeVerificationRemote");
-        command.addAll(List.of("-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8"));
-        // The chapters' jars come first, and the wildcard keeps the line short for Windows.
+        command.add("-Dstderr.encoding=UTF-8");
         String classPath =
-                Stream.concat(
-                                jars().stream().filter(name -> name.matches("ch\\d.*")),
-                                Stream.of("*"))
-                        .map(name -> directory + File.separator + name)
-                        .collect(joining(File.pathSeparator));
-        command.addAll(List.of("-cp", classPath, "proglog.cli.Main"));
-        command.addAll(List.of("dev", "--attached", "--data-dir=" + data));
-        return command;
+                names.stream().filter(NodeJars::isJar).collect(joining(File.pathSeparator));
+        command.addAll(List.of("-cp", classPath, "proglog.kafkatest.Host", data.toString()));
+        return new ProcessBuilder(command).directory(directory.toFile());
+    }
+
+    private static boolean isJar(String name) {
+        return name.endsWith(".jar");
     }
 }

@@ -64,8 +64,6 @@ public final class Requests {
     }
 
     private Fault add(String action) {
-        NodeProcess node = broker.running();
-        String rule = Json.object(with("action", Json.string(action)).fields);
-        return new Fault(node, Json.number(node.call("POST", "/faults", rule), "id"));
+        return broker.running().add(Json.object(with("action", Json.string(action)).fields));
     }
 }

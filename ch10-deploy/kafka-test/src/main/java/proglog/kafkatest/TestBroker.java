@@ -2,28 +2,34 @@ package proglog.kafkatest;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/// A broker for tests: the node of `proglog dev` in a child process, on free ports of this machine.
-/// The child ends with this JVM, even if that is killed, and then deletes its files. Thread-safe.
+/// A broker for tests: a node of `proglog dev`, on free ports of this machine. All brokers of this
+/// JVM run in one child process, which ends with this JVM, even if that is killed, and then deletes
+/// their files. Thread-safe.
 ///
-/// If the child has crashed, each call that needs it fails with the end of its server log.
+/// If the child has crashed, each call that needs it fails with the end of its server log. No fault
+/// rule applies to the methods that create, send, read and wait.
 public final class TestBroker implements AutoCloseable {
 
-    private final boolean hasListeners;
-    private final List<String> command;
-    private final NodeDirectory directory;
-    private NodeProcess node; // guarded by this
-    private boolean isClosed; // guarded by this
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final AtomicInteger STARTED = new AtomicInteger();
+    private static final Map<Integer, TestBroker> OPEN = new ConcurrentHashMap<>();
 
-    private TestBroker(
-            boolean hasListeners, List<String> command, NodeDirectory directory, NodeProcess node) {
-        this.hasListeners = hasListeners;
-        this.command = command;
-        this.directory = directory;
+    private final int number;
+    private final Map<String, String> settings;
+    private volatile NodeRun node; // written under this
+    private volatile boolean isClosed; // the same
+
+    private TestBroker(int number, Map<String, String> settings, NodeRun node) {
+        this.number = number;
+        this.settings = settings;
         this.node = node;
     }
 
@@ -32,46 +38,136 @@ public final class TestBroker implements AutoCloseable {
         return start(Map.of());
     }
 
-    /// Starts a broker with Kafka's broker `settings`, such as `num.partitions`. It fails for a
-    /// setting with which a program would see something else than on Kafka.
+    /// Starts a broker with Kafka's broker `settings`, such as `num.partitions`, or with the
+    /// variables of its images, such as `KAFKA_NUM_PARTITIONS`. It fails for a setting with which a
+    /// program would see something else than on Kafka.
     public static TestBroker start(Map<String, String> settings) {
+        int number = STARTED.incrementAndGet();
+        Map<String, String> all = Map.copyOf(settings);
+        HostProcess host = host();
         try {
-            Path java = Jdks.here().java();
-            NodeJars jars = NodeJars.unpack();
-            NodeDirectory directory =
-                    NodeDirectory.create(Path.of(System.getProperty("java.io.tmpdir")));
-            try {
-                List<String> command = new ArrayList<>(jars.command(java, directory.path()));
-                command.add("--rpc-port=0");
-                settings.forEach((name, value) -> command.add("--override=" + name + "=" + value));
-                boolean hasListeners = settings.containsKey("listeners");
-                NodeProcess node = NodeProcess.start(onPort(command, hasListeners, "0"));
-                return new TestBroker(hasListeners, command, directory, node);
-            } catch (IOException | RuntimeException failure) {
-                directory.close();
-                throw failure;
-            }
-        } catch (IOException failure) {
-            throw new UncheckedIOException("the test broker cannot start: " + failure, failure);
+            TestBroker broker = new TestBroker(number, all, start(host, number, all, List.of()));
+            broker.node.started().warnings().forEach(one -> System.err.println("proglog: " + one));
+            OPEN.put(number, broker);
+            return broker;
+        } catch (RuntimeException failure) {
+            end(host, brokers -> brokers.close(number)); // after an interrupt, the start goes on
+            throw failure;
         }
     }
 
-    private static List<String> onPort(List<String> command, boolean hasListeners, String port) {
-        List<String> all = new ArrayList<>(command);
-        if (!hasListeners) {
-            all.add("--port=" + port);
+    private static HostProcess host() {
+        try {
+            if (!Thread.currentThread().isInterrupted()) {
+                return HostProcess.running();
+            }
+        } catch (IOException failure) {
+            if (!Thread.currentThread().isInterrupted()) {
+                throw new UncheckedIOException("the test broker cannot start: " + failure, failure);
+            }
         }
-        return all;
+        throw HostProcess.interrupted();
+    }
+
+    private static NodeRun start(
+            HostProcess host, int number, Map<String, String> settings, List<Integer> ports) {
+        try {
+            return new NodeRun(host, host.brokers().start(number, settings, ports));
+        } catch (IllegalArgumentException rejected) {
+            throw new IllegalStateException(
+                    "the test broker has not started: " + rejected.getMessage(), rejected);
+        }
+    }
+
+    // Ends a node, also on a thread that is interrupted. A host that has crashed has no nodes.
+    private static void end(HostProcess host, Consumer<Brokers> call) {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            if (host.isAlive()) {
+                call.accept(host.brokers());
+            }
+        } catch (IllegalStateException failure) {
+            if (host.isAlive()) {
+                throw failure;
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /// The open broker whose address is the first of `bootstrapServers`. With
+    /// `proglog-kafka-dropin`, that is the broker behind an `EmbeddedKafkaBroker` or a
+    /// `KafkaContainer`.
+    public static TestBroker at(String bootstrapServers) {
+        String port = bootstrapServers.split(",", -1)[0].replaceAll(".*:", "").strip();
+        return OPEN.values().stream()
+                .filter(one ->
+                        one.node.started().ports().stream()
+                                .anyMatch(own -> own.toString().equals(port)))
+                .findAny()
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "no test broker of this JVM has the address '%s'"
+                                        .formatted(bootstrapServers)));
     }
 
     /// The `bootstrap.servers` of Kafka's clients. The address stays the same over a restart.
-    public synchronized String bootstrapServers() {
-        return node.kafka();
+    public String bootstrapServers() {
+        return node.started().kafka();
     }
 
     /// Creates `topic`, unless it exists.
     public void createTopic(String topic, int partitions) {
-        TopicCreation.send(running().kafka(), topic, partitions);
+        TopicCreation.send(running().started().ports().get(0), topic, partitions);
+    }
+
+    /// Sends a record with a key and a value in UTF-8, and returns when it is acknowledged.
+    public void send(String topic, @Nullable String key, @Nullable String value) {
+        send(topic, List.of(TestRecord.of(key, value)));
+    }
+
+    /// Sends `records` in their order, and returns when all are acknowledged. A key chooses the
+    /// same partition as with Kafka's producer for Java.
+    public void send(String topic, List<TestRecord> records) {
+        brokers().send(number, topic, List.copyOf(records));
+    }
+
+    /// The committed records that `topic` has now, by partition and offset. Fails if there is no
+    /// such topic.
+    public List<TestRecord> records(String topic) {
+        List<TestRecord> records = brokers().read(number, topic, 0, Duration.ZERO);
+        if (records == null) {
+            throw new IllegalArgumentException(
+                    "the test broker has no topic '%s'".formatted(topic));
+        }
+        return records;
+    }
+
+    /// [Waits#awaitRecords] within 30 seconds.
+    public List<TestRecord> awaitRecords(String topic, int count) {
+        return within(TIMEOUT).awaitRecords(topic, count);
+    }
+
+    /// [Waits#awaitAssignment(String)] within 30 seconds.
+    public void awaitAssignment(String group) {
+        within(TIMEOUT).awaitAssignment(group);
+    }
+
+    /// [Waits#awaitAssignment(String, int)] within 30 seconds.
+    public void awaitAssignment(String group, int members) {
+        within(TIMEOUT).awaitAssignment(group, members);
+    }
+
+    /// [Waits#awaitProcessed] within 30 seconds.
+    public void awaitProcessed(String group) {
+        within(TIMEOUT).awaitProcessed(group);
+    }
+
+    /// The same waits with another `timeout`.
+    public Waits within(Duration timeout) {
+        return new Waits(this, number, timeout);
     }
 
     /// Begins a fault rule for one `request` of this kind, such as `Produce`, `Fetch` or
@@ -87,32 +183,32 @@ public final class TestBroker implements AutoCloseable {
 
     /// Removes all fault rules.
     public void removeFaults() {
-        running().call("DELETE", "/faults", "");
+        running().removeFaults();
     }
 
-    /// Kills the node, as `kill -9` does. Its data stays for [#restart], and its fault rules end.
+    /// Kills the node: its connections end without a response, and its port rejects new ones. Its
+    /// data stays for [#restart], and its fault rules end. Other brokers go on.
     public synchronized void kill() {
-        node.kill();
+        node.noteKill();
+        end(node.host(), brokers -> brokers.kill(number));
     }
 
     /// Kills the node if it runs, and starts it again with its data and its address.
     public synchronized void restart() {
         requireOpen();
-        node.kill();
-
-        try {
-            node =
-                    NodeProcess.start(
-                            onPort(command, hasListeners, node.kafka().replaceAll(".*:", "")));
-        } catch (IOException failure) {
-            throw new UncheckedIOException("the test broker cannot restart: " + failure, failure);
-        }
+        kill();
+        node = start(host(), number, settings, node.started().ports());
     }
 
-    synchronized NodeProcess running() {
+    NodeRun running() {
         requireOpen();
-        node.requireAlive();
-        return node;
+        NodeRun now = node;
+        now.requireAlive();
+        return now;
+    }
+
+    Brokers brokers() {
+        return running().host().brokers();
     }
 
     /// Leaves the broker without faults for the next test. Fails if the node has crashed.
@@ -120,7 +216,7 @@ public final class TestBroker implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        NodeProcess last = node;
+        NodeRun last = node;
         boolean hasCrashed = last.hasCrashed();
         if (last.isAlive()) {
             removeFaults();
@@ -132,7 +228,15 @@ public final class TestBroker implements AutoCloseable {
         }
     }
 
-    synchronized boolean isClosed() {
+    /// Restarts the node if its host has crashed while no test used this broker.
+    synchronized TestBroker revived() {
+        if (node.hasCrashed()) {
+            restart();
+        }
+        return this;
+    }
+
+    boolean isClosed() {
         return isClosed;
     }
 
@@ -145,8 +249,11 @@ public final class TestBroker implements AutoCloseable {
     /// Ends the node, and deletes its files. Closing again does nothing.
     @Override
     public synchronized void close() {
-        isClosed = true;
-        node.kill();
-        directory.close();
+        if (!isClosed) {
+            isClosed = true;
+            OPEN.remove(number);
+            node.noteKill();
+            end(node.host(), brokers -> brokers.close(number));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package proglog.kafkatest;
 
+import java.net.InetAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -8,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
 /// Sends Kafka's CreateTopics in version 4, since the kit may bring no client.
@@ -20,6 +20,9 @@ import java.nio.charset.StandardCharsets;
 /// ```
 final class TopicCreation {
 
+    /// No fault rule chooses the requests of a client whose id begins so.
+    static final String CLIENT_ID = "proglog-kafka-test";
+
     private static final short CREATE_TOPICS = 19;
     private static final short VERSION = 4;
     private static final short TOPIC_ALREADY_EXISTS = 36;
@@ -27,11 +30,10 @@ final class TopicCreation {
 
     private TopicCreation() {}
 
-    static void send(String address, String topic, int partitions) {
-        URI broker = URI.create("//" + address);
+    static void send(int port, String topic, int partitions) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(
-                    new InetSocketAddress(broker.getHost(), broker.getPort()), TIMEOUT_MILLIS);
+            InetAddress node = InetAddress.getByAddress(new byte[] {127, 0, 0, 1}); // never IPv6
+            socket.connect(new InetSocketAddress(node, port), TIMEOUT_MILLIS);
             socket.setSoTimeout(2 * TIMEOUT_MILLIS);
             socket.setTcpNoDelay(true);
             byte[] request = request(topic, partitions);
@@ -63,7 +65,7 @@ final class TopicCreation {
         out.writeShort(CREATE_TOPICS);
         out.writeShort(VERSION);
         out.writeInt(0);
-        out.writeUTF("proglog-kafka-test");
+        out.writeUTF(CLIENT_ID);
         out.writeInt(1);
         out.writeUTF(topic);
         out.writeInt(partitions);

@@ -1,22 +1,26 @@
 package proglog.kafkatest;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import org.apache.kafka.common.errors.NetworkException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// The life of the child process, and of its files.
+/// The life of a broker, beside others in the same host.
 @Tag("seconds")
 final class TestBrokerTest {
 
@@ -55,102 +59,111 @@ final class TestBrokerTest {
     }
 
     @Test
-    void aCrashFailsTheTestWithTheServerLogAndSparesTheNextTest() {
-        List<ProcessHandle> others = ProcessHandle.current().children().toList();
-        try (TestBroker broker = TestBroker.start()) {
-            ProcessHandle node =
-                    ProcessHandle.current()
-                            .children()
-                            .filter(one -> !others.contains(one))
-                            .findAny()
-                            .orElseThrow();
-            NodeProcess run = broker.running();
-            node.destroyForcibly();
-            Clients.await(run::hasCrashed);
+    void aKillEndsConnectionsAndTouchesNoOtherBroker() throws Exception {
+        try (TestBroker killed = TestBroker.start();
+                TestBroker other = TestBroker.start();
+                Socket lost = connect(killed);
+                var producer =
+                        new Clients(other)
+                                .producer(Map.of("retries", 0, "enable.idempotence", false))) {
+            producer.send(Clients.record("orders", "pen")).get();
+            Fault rule = other.on("Fetch").disconnect();
+
+            killed.kill();
+
+            assertThat(catchThrowable(() -> new DataInputStream(lost.getInputStream()).readByte()))
+                    .isInstanceOfAny(EOFException.class, SocketException.class);
+            assertThatThrownBy(() -> connect(killed).close()).isInstanceOf(ConnectException.class);
+            assertThat(producer.send(Clients.record("orders", "ink")).get().offset()).isOne();
+            assertThat(rule.hits()).isZero();
+        }
+    }
+
+    private static Socket connect(TestBroker broker) throws IOException {
+        URI address = URI.create("//" + broker.bootstrapServers());
+        return new Socket(address.getHost(), address.getPort());
+    }
+
+    @Test
+    void aKillSendsNoResponseThatAClientWaitsFor() throws Exception {
+        try (TestBroker broker = TestBroker.start();
+                var producer =
+                        new Clients(broker)
+                                .producer(Map.of("retries", 0, "enable.idempotence", false))) {
+            Fault held = broker.on("Produce").delay(Duration.ofMinutes(1));
+            var sent = producer.send(Clients.record("orders", "pen"));
+            Clients.await(() -> held.hits() == 1);
+
+            broker.kill();
+
+            assertThatThrownBy(sent::get).hasCauseInstanceOf(NetworkException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "listeners=EXTERNAL://localhost:0,CONTROLLER://localhost:0",
+                "KAFKA_LISTENERS=A://:0,B://:0",
+                "advertised.listeners=PLAINTEXT://localhost:0",
+                "default.replication.factor=3",
+                "transaction.state.log.min.isr=2",
+                "min.insync.replicas=2"
+            })
+    void servesAlsoAfterARestartWith(String setting) throws Exception {
+        String[] words = setting.split("=", 2);
+        try (TestBroker broker = TestBroker.start(Map.of(words[0], words[1]))) {
+            String address = broker.bootstrapServers();
+
+            broker.restart();
+
+            new Clients(broker).send("orders", "pen", Map.of());
+            assertThat(broker.bootstrapServers()).isEqualTo(address).doesNotEndWith(":0");
+            assertThat(TestBroker.at("PLAINTEXT://" + address)).isSameAs(broker);
+        }
+    }
+
+    @Test
+    void tellsClientsTheAdvertisedListener() {
+        try (TestBroker broker =
+                TestBroker.start(Map.of("advertised.listeners", "PLAINTEXT://127.0.0.1:0"))) {
+            assertThat(broker.bootstrapServers()).matches("127.0.0.1:[1-9]\\d+");
+        }
+    }
+
+    @Test
+    void rejectsALogDirectoryThatItWouldNotKeep() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> TestBroker.start(Map.of("log.dir", "logs")))
+                .withMessageContaining("a test broker deletes its data");
+    }
+
+    @Test
+    void rejectsAPortThatIsTaken() {
+        try (TestBroker first = TestBroker.start()) {
+            var same = Map.of("listeners", "PLAINTEXT://" + first.bootstrapServers());
 
             assertThatIllegalStateException()
-                    .isThrownBy(broker::reset)
-                    .withMessageContainingAll("has crashed", "the node is ready");
-
-            broker.createTopic("next", 1);
-        }
-    }
-
-    /// Starts a broker, and waits to be killed.
-    static final class Tests {
-
-        private Tests() {}
-
-        public static void main(String[] arguments) throws IOException {
-            System.out.println(TestBroker.start().bootstrapServers());
-            System.in.readAllBytes();
+                    .isThrownBy(() -> TestBroker.start(same))
+                    .withMessageContainingAll("cannot listen on", "with listeners");
         }
     }
 
     @Test
-    void theNodeAndItsFilesDoNotOutliveAKilledJvm(@TempDir Path temporary) throws IOException {
-        Process tests = start(temporary);
-        ProcessHandle node = tests.children().findAny().orElseThrow();
-
-        tests.toHandle().destroyForcibly();
-
-        assertThat(node.onExit()).succeedsWithin(Duration.ofMinutes(1));
-        assertThat(temporary).isEmptyDirectory();
-    }
-
-    @Test
-    void theNextBrokerDeletesTheFilesOfOneThatWasKilledWithItsJvm(@TempDir Path temporary)
-            throws IOException {
-        Process tests = start(temporary);
-        NodeDirectory.create(temporary).close();
-        assertThat(temporary).as("they are in use").isNotEmptyDirectory();
-        for (ProcessHandle process :
-                List.of(tests.children().findAny().orElseThrow(), tests.toHandle())) {
-            process.destroyForcibly();
-            assertThat(process.onExit()).succeedsWithin(Duration.ofMinutes(1));
+    void anInterruptIsReportedAsOneAndStopsNoClosing() {
+        TestBroker broker = TestBroker.start();
+        Thread.currentThread().interrupt();
+        try {
+            assertThatIllegalStateException()
+                    .isThrownBy(broker::restart)
+                    .withMessageContaining("interrupted");
+            assertThatIllegalStateException()
+                    .isThrownBy(TestBroker::start)
+                    .withMessageContaining("interrupted");
+            broker.close();
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
         }
-
-        NodeDirectory.create(temporary).close();
-
-        assertThat(temporary).isEmptyDirectory();
-    }
-
-    private static Process start(Path temporary) throws IOException {
-        Process tests =
-                new ProcessBuilder(
-                                Jdks.here().java().toString(),
-                                "-Djava.io.tmpdir=" + temporary,
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Tests.class.getName())
-                        .redirectErrorStream(true)
-                        .start();
-        assertThat(tests.inputReader(UTF_8).readLine()).matches(".*:\\d+");
-        return tests;
-    }
-
-    @Test
-    void buildsThatRunSideBySideUnpackTheJarsOnce(@TempDir Path cache) throws IOException {
-        List<CompletableFuture<NodeJars>> builds =
-                Stream.generate(() -> new CompletableFuture<NodeJars>()).limit(3).toList();
-        for (CompletableFuture<NodeJars> build : builds) {
-            new Thread(
-                            () -> {
-                                try {
-                                    build.complete(NodeJars.unpack(cache));
-                                } catch (IOException failure) {
-                                    build.completeExceptionally(failure);
-                                }
-                            })
-                    .start();
-        }
-
-        Path unpacked = builds.get(0).join().directory();
-        assertThat(builds)
-                .allSatisfy(build -> assertThat(build.join().directory()).isEqualTo(unpacked));
-        try (Stream<Path> all = Files.list(cache)) {
-            assertThat(all).containsExactly(unpacked);
-        }
-        assertThat(unpacked).isDirectoryContaining("glob:**kafka-clients-*.jar");
+        assertThatThrownBy(() -> connect(broker).close()).isInstanceOf(ConnectException.class);
     }
 }

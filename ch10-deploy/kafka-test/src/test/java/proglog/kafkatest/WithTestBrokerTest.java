@@ -26,6 +26,7 @@ final class WithTestBrokerTest {
     void hasTheTopicsAndSetsTheProperties() {
         try (var producer = new Clients(outer).producer(Map.of())) {
             assertThat(producer.partitionsFor("declared")).hasSize(3);
+            assertThat(producer.partitionsFor("on-first-use")).hasSize(3);
         }
         assertThat(System.getProperty("shop.kafka"))
                 .isEqualTo(System.getProperty("spring.kafka.bootstrap-servers"))
@@ -41,7 +42,7 @@ final class WithTestBrokerTest {
     }
 
     @Nested
-    @WithTestBroker
+    @WithTestBroker(partitions = 3)
     final class WithTheSameSettings {
 
         @Test

@@ -12,10 +12,10 @@ import proglog.security.cli.CertsCommand;
 
 /// The certificate of the Raft port of `proglog dev`, which always has TLS. Only the node itself
 /// calls that port, so the keys stay only in memory. Immutable.
-record DevCertificates(DevDirectory data) {
+record DevCertificates(Path data) {
 
     MutualTls make() {
-        Path directory = data.path().resolve(".proglog-dev-certs");
+        Path directory = data.resolve(".proglog-dev-certs");
         try {
             DevDirectory.delete(directory);
             StringWriter said = new StringWriter();

@@ -1,14 +1,9 @@
 package proglog.cli.dev;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.net.BindException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,10 +20,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import proglog.FreePorts;
 import proglog.HostPort;
-import proglog.agent.Configuration;
-import proglog.agent.DevNode;
 import proglog.agent.Setting;
 import proglog.background.BackgroundFailures;
 import proglog.cli.dev.DevSettings.Listener;
@@ -37,8 +29,8 @@ import proglog.cli.node.LocalNode;
 import proglog.cli.node.NodeSearch;
 import proglog.cli.terminal.CommandContext;
 import proglog.grpc.Parts;
-import proglog.kafka.DevListener;
 import proglog.security.MutualTls;
+import proglog.storage.UnsyncedDirectory;
 
 /// `proglog dev`: runs one node without security until the process is stopped.
 @Command(
@@ -73,9 +65,6 @@ public final class DevCommand implements Callable<Integer> {
     /// The name of the node, which makes it broker 1, as in Kafka's image.
     public static final String NODE = "dev-1";
 
-    static final int ADMIN_OFFSET = 3;
-
-    private static final String CLUSTER_ID = "dev";
     private static final Pattern STARTER =
             Pattern.compile("sh -c .* (/\\S*testcontainers_start\\.sh)");
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(9_500);
@@ -122,14 +111,6 @@ public final class DevCommand implements Callable<Integer> {
     @Option(names = "--starter-script", hidden = true)
     private Optional<Path> script = Optional.empty();
 
-    // For TestBroker: the node ends with its standard input, and then deletes its --data-dir.
-    @Option(names = "--attached", hidden = true)
-    private boolean isAttached;
-
-    // For TestBroker: Kafka's settings by their names.
-    @Option(names = "--override", hidden = true)
-    private Map<String, String> overrides = Map.of();
-
     @Spec private CommandSpec spec = CommandSpec.create();
 
     private final CommandContext context;
@@ -159,14 +140,8 @@ public final class DevCommand implements Callable<Integer> {
         CompletableFuture<Optional<String>> end = new CompletableFuture<>(); // with a failure
         CountDownLatch closed = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(end, closed), "stop"));
-        if (isAttached) {
-            Thread.ofPlatform().name("input").daemon().start(() -> stopAfterInput(end));
-        }
         try {
             serveUntil(end);
-            if (isAttached && data.isPresent()) {
-                DevDirectory.delete(data.get());
-            }
             return ExitCode.OK;
         } finally {
             closed.countDown();
@@ -176,9 +151,7 @@ public final class DevCommand implements Callable<Integer> {
     private void serveUntil(CompletableFuture<Optional<String>> end) throws IOException {
         try (Parts parts = new Parts()) {
             var _ = start(parts).thenAccept(why -> end.complete(Optional.of(why)));
-            BackgroundFailures.reportUncaught();
-            SLF4JBridgeHandler.removeHandlersForRootLogger();
-            SLF4JBridgeHandler.install(); // gRPC logs with java.util.logging
+            logAllFailures();
             Optional<String> failure = end.join();
             if (failure.isPresent()) {
                 throw new IOException("this node is out of service: " + failure.get());
@@ -186,13 +159,10 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private static void stopAfterInput(CompletableFuture<Optional<String>> end) {
-        try {
-            System.in.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException _) {
-            // A broken pipe is an end, too.
-        }
-        end.complete(Optional.empty());
+    static void logAllFailures() {
+        BackgroundFailures.reportUncaught();
+        SLF4JBridgeHandler.removeHandlersForRootLogger();
+        SLF4JBridgeHandler.install(); // gRPC logs with java.util.logging
     }
 
     private static void stop(CompletableFuture<Optional<String>> end, CountDownLatch closed) {
@@ -219,49 +189,45 @@ public final class DevCommand implements Callable<Integer> {
         int rpc = rpcPort.orElse(port.equals(Optional.of(0)) ? 0 : usual);
         DevVariables variables = variables();
         variables.requireInEffect(kafka, addresses.bind().getHostAddress(), rpc);
-        List<DevListener> sockets = new ArrayList<>();
-        for (Listener listener : listeners) {
-            sockets.addAll(addresses.sockets(listener));
-        }
-        for (DevListener socket : sockets) {
-            DevAddresses.requireFree(
-                    socket.bind(), isAttached ? "listeners" : "--port or --bind-addr");
-        }
+        DevPlan plan =
+                new DevPlan(
+                        flags,
+                        variables.ofTheNode(),
+                        given.clusterId().orElse(DevPlan.CLUSTER_ID),
+                        addresses,
+                        listeners,
+                        checked("--rpc-port", rpc, DevPlan.ADMIN_OFFSET),
+                        // A cluster of `up` may have the usual ports, or another `dev`.
+                        rpcPort.isEmpty() && !variables.namesAPort());
+        plan.requireFree("--port or --bind-addr");
         if (data.isEmpty()) {
             data = volumes.choose(variables.dataDirectory(), kafka.logDirectory(), isContainer);
         }
-        String clusterId = given.clusterId().orElse(CLUSTER_ID);
-        for (boolean mayMove = rpcPort.isEmpty() && !variables.namesAPort(); ; mayMove = false) {
-            rpc = portOrFree("--rpc-port", rpc, ADMIN_OFFSET);
-            try {
-                CompletableFuture<String> failure =
-                        start(addresses, rpc, sockets, flags, clusterId, parts);
-                describe(addresses, listeners, rpc, rpc == usual, kafka);
-                return failure;
-            } catch (IOException failure) {
-                parts.close();
-                if (!mayMove || !(failure.getCause() instanceof BindException)) {
-                    throw failure;
-                }
-                rpc = 0; // a cluster of `up` has the usual ports, or another `dev`
-            }
+        Path directory = openDirectory(parts);
+        CompletableFuture<MutualTls> peer = // a quarter of the start, so it gets a thread
+                parts.add(
+                        CompletableFuture.supplyAsync(new DevCertificates(directory)::make),
+                        making -> making.handle((_, _) -> true).join());
+        DevPlan.Running running = plan.start(directory, peer, parts);
+        int bound = running.rpcPort();
+        describe(addresses, running.listeners(), bound, bound == usual, kafka);
+        return running.node().failure();
+    }
+
+    private Path openDirectory(Parts parts) throws IOException {
+        if (data.isPresent()) {
+            return parts.add(DevDirectory.kept(data.get()), DevDirectory::close).path();
         }
+        Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+        Path temporary = parts.add(DevDirectory.temporary(parent), DevDirectory::close).path();
+        parts.add(UnsyncedDirectory.open(temporary), UnsyncedDirectory::close);
+        return temporary;
     }
 
     // As in the image apache/kafka, a variable overrides the file.
     private DevSettings merged(KafkaVariables given, boolean isContainer) throws IOException {
-        DevSettings all =
-                (isContainer ? new MountedSettings(volumes.root()).read() : DevSettings.NONE)
-                        .with(
-                                (script.isPresent() ? given.withScript(script.get()) : given)
-                                        .settings())
-                        .with(new DevSettings(overrides, Map.of()));
-        if (isAttached && all.logDirectory().isPresent()) {
-            throw new IllegalArgumentException(
-                    "log.dirs and log.dir are rejected: a test broker deletes its data when it is"
-                            + " closed; remove them, or run proglog dev --data-dir");
-        }
-        return all;
+        return (isContainer ? new MountedSettings(volumes.root()).read() : DevSettings.NONE)
+                .with((script.isPresent() ? given.withScript(script.get()) : given).settings());
     }
 
     private DevVariables variables() {
@@ -277,63 +243,20 @@ public final class DevCommand implements Callable<Integer> {
 
     private List<Listener> listeners(DevSettings kafka) {
         List<Listener> named = kafka.listeners(); // which rejects a listener that is to be secure
-        int own = portOrFree("--port", port.orElse(DevSettings.KAFKA_PORT), 0);
+        int own = checked("--port", port.orElse(DevSettings.KAFKA_PORT), 0);
         return named.isEmpty() || port.isPresent() || advertised.isPresent()
                 ? List.of(new Listener(own, advertised.map(HostPort::parse)))
                 : named;
     }
 
-    /// The first of `1 + following` ports: `port`, or a free one for 0.
-    private static int portOrFree(String option, int port, int following) {
+    /// Returns `port`, after which `following` more ports must exist.
+    private static int checked(String option, int port, int following) {
         int max = 65_535 - following;
         if (port < 0 || port > max) {
             throw new IllegalArgumentException(
                     "%s is %s, but must be 0 to %s".formatted(option, port, max));
         }
-        return port == 0 ? FreePorts.row(1 + following).getFirst() : port;
-    }
-
-    private CompletableFuture<String> start(
-            DevAddresses addresses,
-            int rpc,
-            List<DevListener> sockets,
-            Map<Setting, String> ofKafka,
-            String clusterId,
-            Parts parts)
-            throws IOException {
-        for (int own : List.of(rpc, rpc + ADMIN_OFFSET)) {
-            DevAddresses.requireFree(
-                    new InetSocketAddress(addresses.bind(), own), "--rpc-port or --bind-addr");
-        }
-        DevDirectory directory =
-                parts.add(
-                        data.isPresent()
-                                ? DevDirectory.kept(data.get())
-                                : DevDirectory.temporary(
-                                        Path.of(System.getProperty("java.io.tmpdir"))),
-                        DevDirectory::close);
-        CompletableFuture<MutualTls> peer = // a quarter of the start, so it gets a thread
-                parts.add(
-                        CompletableFuture.supplyAsync(new DevCertificates(directory)::make),
-                        making -> making.handle((_, _) -> true).join());
-        Map<Setting, String> flags = new EnumMap<>(ofKafka);
-        flags.put(Setting.NODE_NAME, NODE);
-        flags.put(Setting.CLUSTER_ID, CLUSTER_ID);
-        flags.put(Setting.BOOTSTRAP, "true");
-        flags.put(Setting.DATA_DIR, directory.path().toString());
-        flags.put(Setting.BIND_ADDR, addresses.bind().getHostAddress());
-        flags.put(Setting.ADVERTISE_ADDR, LocalNode.HOST);
-        flags.put(Setting.ADVERTISE_RPC_ADDR, addresses.local(rpc).toString());
-        flags.put(Setting.ADVERTISE_ADMIN_ADDR, addresses.local(rpc + ADMIN_OFFSET).toString());
-        flags.put(Setting.RPC_PORT, String.valueOf(rpc));
-        flags.put(Setting.ADMIN_PORT, String.valueOf(rpc + ADMIN_OFFSET));
-        flags.put(Setting.RAFT_PORT, String.valueOf(FreePorts.any()));
-        return DevNode.start(
-                Configuration.withoutFile(flags, variables().ofTheNode()),
-                peer,
-                sockets,
-                clusterId,
-                parts);
+        return port;
     }
 
     private void describe(
@@ -370,7 +293,7 @@ public final class DevCommand implements Callable<Integer> {
                                 new ClusterDirectory(context.clusterDirectory()).nodes());
         PrintWriter out = spec.commandLine().getOut();
         listeners.forEach(listener -> out.println("Kafka     " + addresses.shown(listener)));
-        out.println("console   http://" + addresses.local(rpc + ADMIN_OFFSET));
+        out.println("console   http://" + addresses.local(rpc + DevPlan.ADMIN_OFFSET));
         out.println("commands  " + (isDefault ? "" : "need --addr ") + addresses.local(rpc));
         out.println("data      " + data.map(Path::toString).orElse("is deleted at the end"));
         // KafkaContainer waits for these words of Kafka's.

@@ -65,6 +65,15 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
         Listener(int port, Optional<HostPort> advertised) {
             this("PLAINTEXT", port, advertised);
         }
+
+        /// This listener on the port `bound`, which also replaces an advertised port 0.
+        Listener on(int bound) {
+            return new Listener(
+                    name,
+                    bound,
+                    advertised.map(
+                            told -> told.port() == 0 ? new HostPort(told.host(), bound) : told));
+        }
     }
 
     /// These settings, overridden by `later` ones.
@@ -163,6 +172,13 @@ record DevSettings(Map<String, String> values, Map<String, String> spellings) {
         if (!idle.isEmpty()) {
             lines.add("these have no effect: " + String.join(", ", idle));
         }
+        lines.addAll(warnings());
+        return lines;
+    }
+
+    /// Those of the [#notices] that point to a mistake.
+    List<String> warnings() {
+        List<String> lines = new ArrayList<>();
         values.keySet().stream()
                 .filter(name -> Treatment.of(name).isEmpty() && !spellings.containsKey(name))
                 .sorted()

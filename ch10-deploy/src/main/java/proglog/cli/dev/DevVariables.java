@@ -79,7 +79,7 @@ record DevVariables(Map<Setting, String> given) {
         Map<Setting, String> fixed = new HashMap<>(FIXED);
         fixed.put(Setting.BIND_ADDR, bindAddress);
         fixed.put(Setting.RPC_PORT, String.valueOf(rpcPort));
-        fixed.put(Setting.ADMIN_PORT, String.valueOf(rpcPort + DevCommand.ADMIN_OFFSET));
+        fixed.put(Setting.ADMIN_PORT, String.valueOf(rpcPort + DevPlan.ADMIN_OFFSET));
         List<String> reasons = new ArrayList<>();
         given.forEach((setting, value) -> {
             for (String name : IN_KAFKA.getOrDefault(setting, List.of())) {

@@ -109,9 +109,7 @@ public final class FaultCommand {
                     address.map(HostPort::parse)
                             .orElse(new HostPort(LocalNode.HOST, context.defaultPort()));
             String url =
-                    "http://"
-                            + new HostPort(rpc.host(), rpc.port() + DevCommand.ADMIN_OFFSET)
-                            + path;
+                    "http://" + new HostPort(rpc.host(), rpc.port() + DevPlan.ADMIN_OFFSET) + path;
             var call = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
             call.setRequestMethod(method);
             call.setConnectTimeout(PATIENCE_MILLIS);

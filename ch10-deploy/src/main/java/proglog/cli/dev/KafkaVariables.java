@@ -24,6 +24,11 @@ record KafkaVariables(Map<String, String> environment) {
     private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_PERIOD = Duration.ofMillis(10);
 
+    /// Whether `name` is such a variable, and not the name of a setting.
+    static boolean isOne(String name) {
+        return PREFIX.matcher(name).find() || CLUSTER_ID.matcher(name).matches();
+    }
+
     /// Adds the advertised listeners of the start script that Testcontainers copies into a running
     /// container, once it knows the mapped port.
     KafkaVariables withScript(Path script) throws IOException {

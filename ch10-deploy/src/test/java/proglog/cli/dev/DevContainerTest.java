@@ -170,10 +170,10 @@ final class DevContainerTest {
                 "node.id=1",
                 "num.partitions = 3 ",
                 "authorizer.class.name=",
-                "default.replication.factor=3",
+                "group.max.size=3",
                 "log.retention.hours=1",
                 "log.dirs=/logs");
-        environment.put("KAFKA_DEFAULT_REPLICATION_FACTOR", "1");
+        environment.put("KAFKA_GROUP_MAX_SIZE", "2147483647");
         environment.put("KAFKA_LOG_RETENTION_HOURS", "2");
 
         start("--data-dir=" + root.resolve("chosen"));
@@ -238,12 +238,6 @@ final class DevContainerTest {
         environment.put("PROGLOG_DATA_DIR", root.resolve("named").toString());
         mount();
         assertThatThrownBy(this::start).hasMessageContaining("PROGLOG_DATA_DIR would hide");
-    }
-
-    @Test
-    void aTestBrokerRejectsALogDirectoryThatItWouldNotKeep() {
-        assertThatThrownBy(() -> start("--attached", "--override=log.dir=" + root))
-                .hasMessageContaining("a test broker deletes its data");
     }
 
     @Test

@@ -126,7 +126,6 @@ final class KafkaVariablesTest {
             value = {
                 "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS=0@a:1,1@b:1 | proglog up",
                 "KAFKA_PROCESS_ROLES=broker | proglog up",
-                "KAFKA_DEFAULT_REPLICATION_FACTOR=3 | set it to 1",
                 "KAFKA_ZOOKEEPER_CONNECT=z:2181 KAFKA_BROKER_ID=2 | several brokers",
                 "KAFKA_AUTHORIZER_CLASS_NAME=StandardAuthorizer | proglog serve",
                 "KAFKA_CFG_LISTENERS=A://:1 KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP=A:SASL_SSL |"

@@ -12,13 +12,21 @@ import java.util.Optional;
 ///   it
 public record Jvm(Machine machine, Path flags) {
 
+    private static final String FLAGS = "tools/launcher/jvm.flags";
+    private static final String DEV_FLAGS = "dev.flags";
+
     /// Only C2 uses the CPU's AES instructions. Any other command ends before C2 would pay off.
     private static final List<String> BULK_COMMANDS =
             List.of("produce", "consume", "backup", "serve");
 
     /// The JVM of a program of the checkout in `root`.
     public static Jvm of(Machine machine, Path root) {
-        return new Jvm(machine, root.resolve("tools/launcher/jvm.flags"));
+        return new Jvm(machine, root.resolve(FLAGS));
+    }
+
+    /// The files with the flags that `dev` has on every system, in the checkout in `root`.
+    static List<Path> devFlags(Path root) {
+        return List.of(root.resolve(FLAGS), root.resolve(FLAGS).resolveSibling(DEV_FLAGS));
     }
 
     String java() {
@@ -52,7 +60,7 @@ public record Jvm(Machine machine, Path flags) {
     Plan commandLine(String classPath, Optional<Path> cache, Path acl, List<String> arguments) {
         Plan plan = withDefault(plan(), "PROGLOG_ACL", acl.toString());
         if (arguments.getFirst().equals("dev")) {
-            plan = plan.and(List.of("@" + flags.resolveSibling("dev.flags")));
+            plan = plan.and(List.of("@" + flags.resolveSibling(DEV_FLAGS)));
         } else if (!BULK_COMMANDS.contains(arguments.getFirst())) {
             plan = plan.and(List.of("-XX:TieredStopAtLevel=1"));
         }

@@ -1,0 +1,138 @@
+package proglog.kafkatest;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import proglog.cli.dev.HostedNode;
+import proglog.cli.dev.NodeHost;
+
+/// The brokers in the [Host], each with a directory that is named after its number. Thread-safe.
+final class HostedBrokers implements Brokers {
+
+    private final Path directory;
+    private final NodeHost nodes;
+    private final Map<Integer, Broker> brokers = new ConcurrentHashMap<>();
+
+    // Its lock orders the calls that start and stop its node.
+    private static final class Broker {
+        private @Nullable HostedNode node;
+        private boolean isClosed;
+
+        synchronized void kill() {
+            if (node != null) {
+                node.close();
+                node = null;
+            }
+        }
+
+        synchronized HostedNode running() {
+            if (node == null) {
+                throw new IllegalStateException("the test broker was killed or closed");
+            }
+            return node;
+        }
+    }
+
+    private HostedBrokers(Path directory, NodeHost nodes) {
+        this.directory = directory;
+        this.nodes = nodes;
+    }
+
+    static HostedBrokers open(Path directory) {
+        return new HostedBrokers(directory, NodeHost.open(directory));
+    }
+
+    private Broker broker(int number) {
+        return brokers.computeIfAbsent(number, unused -> new Broker());
+    }
+
+    private Path data(int number) {
+        return directory.resolve(String.valueOf(number));
+    }
+
+    @Override
+    public Started start(int number, Map<String, String> settings, List<Integer> ports) {
+        Broker broker = broker(number);
+        synchronized (broker) {
+            if (broker.isClosed) {
+                throw new IllegalStateException("the test broker is closed");
+            }
+            broker.kill();
+            HostedNode node;
+            try {
+                node = nodes.start(data(number), settings, ports);
+            } catch (IOException failure) {
+                throw new UncheckedIOException(
+                        "it has not started: " + failure.getMessage(), failure);
+            }
+            broker.node = node;
+            var unused = node.failure().thenAccept(HostedBrokers::crash);
+            return new Started(node.kafka(), node.ports(), node.console(), node.warnings());
+        }
+    }
+
+    // Such a failure is the disk's, which all nodes share. Their data stays for a restart.
+    private static void crash(String reason) {
+        System.err.println("a node is out of service: " + reason);
+        Runtime.getRuntime().halt(1);
+    }
+
+    @Override
+    public void kill(int number) {
+        broker(number).kill();
+    }
+
+    void killAll() {
+        brokers.values().forEach(HostedBrokers::end);
+    }
+
+    private static void end(Broker broker) {
+        synchronized (broker) {
+            broker.isClosed = true;
+            broker.kill();
+        }
+    }
+
+    @Override
+    public void close(int number) {
+        end(broker(number));
+        try {
+            NodeDirectory.delete(data(number));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private HostClients clients(int number) {
+        return new HostClients(broker(number).running());
+    }
+
+    @Override
+    public void send(int number, String topic, List<TestRecord> records) {
+        new TopicRecords(clients(number), topic).send(records);
+    }
+
+    @Override
+    public @Nullable List<TestRecord> read(int number, String topic, int least, Duration timeout) {
+        return new TopicRecords(clients(number), topic).read(least, timeout);
+    }
+
+    @Override
+    public List<String> awaitAssignment(int number, String group, int members, Duration timeout) {
+        try (var progress = GroupProgress.open(clients(number), group)) {
+            return HostClients.await(() -> progress.unassigned(members), List::isEmpty, timeout);
+        }
+    }
+
+    @Override
+    public List<String> awaitProcessed(int number, String group, Duration timeout) {
+        try (var progress = GroupProgress.open(clients(number), group)) {
+            return HostClients.await(progress::unprocessed, List::isEmpty, timeout);
+        }
+    }
+}

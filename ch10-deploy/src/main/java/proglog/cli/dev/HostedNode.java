@@ -1,0 +1,60 @@
+package proglog.cli.dev;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import proglog.cli.dev.DevSettings.Listener;
+import proglog.grpc.Parts;
+
+/// A development node that runs in a [NodeHost]. Thread-safe, except [#close].
+public final class HostedNode implements AutoCloseable {
+
+    private final DevPlan.Running running;
+    private final DevAddresses addresses;
+    private final List<String> warnings;
+    private final Parts parts;
+
+    HostedNode(
+            DevPlan.Running running, DevAddresses addresses, List<String> warnings, Parts parts) {
+        this.running = running;
+        this.addresses = addresses;
+        this.warnings = warnings;
+        this.parts = parts;
+    }
+
+    /// The address that Kafka's clients are told.
+    public String kafka() {
+        return addresses.shown(running.listeners().getFirst()).toString();
+    }
+
+    /// The bound port of each of Kafka's listeners.
+    public List<Integer> ports() {
+        return running.listeners().stream().map(Listener::port).toList();
+    }
+
+    /// The URL of the console, and of the fault rules.
+    public String console() {
+        return "http://" + addresses.local(running.rpcPort() + DevPlan.ADMIN_OFFSET);
+    }
+
+    /// What is probably a mistake in the node's settings.
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /// Completes with the reason when the node is out of service.
+    public CompletableFuture<String> failure() {
+        return running.node().failure();
+    }
+
+    /// How many connected clients with `clientId` have fetched from that partition.
+    public long fetchers(String clientId, String topic, int partition) {
+        return running.node().kafka().fetchers(clientId, topic, partition);
+    }
+
+    /// Stops the node, and keeps its data. The connections of Kafka's clients end first, with no
+    /// response to their requests, as in a crash. Closing again does nothing.
+    @Override
+    public void close() {
+        parts.close();
+    }
+}
