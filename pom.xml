@@ -52,6 +52,7 @@
     <module>ch09-loadbalance/client</module>
     <module>ch10-deploy/test-kit</module>
     <module>ch10-deploy/kafka-test</module>
+    <module>ch10-deploy/kafka-dropin</module>
     <module>tools</module>
     <module>tools/bom</module>
     <module>examples/one-value</module>
@@ -78,6 +79,8 @@
 
     <!-- Maven's own JVM compiles when it is a JDK 25, and gets quicker at it from module to module. -->
     <compiler.fork>true</compiler.fork>
+    <!-- What runs a program of the build: the toolchain's java, or else Maven's own. -->
+    <java25>java</java25>
 
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <!-- StringSplitter would have us use Guava. DefaultLocale refuses %d and the like: what a program reads back, such
@@ -138,6 +141,7 @@
     <snakeyaml.version>3.2</snakeyaml.version>
     <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <spring.version>7.1.1</spring.version>
     <snappy.version>1.1.10.13</snappy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <zstd.version>1.6.0-3</zstd.version>
@@ -1206,6 +1210,7 @@
       </activation>
       <properties>
         <compiler.fork>false</compiler.fork>
+        <java25>${java.home}/bin/java</java25>
       </properties>
       <build>
         <plugins>

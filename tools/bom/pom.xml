@@ -35,6 +35,11 @@
       </dependency>
       <dependency>
         <groupId>dev.proglog</groupId>
+        <artifactId>proglog-kafka-dropin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.proglog</groupId>
         <artifactId>ch01-http-log</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -14,6 +14,19 @@ import java.util.stream.Stream;
 /// there.
 record OutsideProjects(Path root, Path folder) {
 
+    static final Path JAVA_25 = Path.of(System.getProperty("java.home"));
+
+    static Path java17() throws IOException {
+        try (Stream<Path> jdks = Files.list(Path.of("/usr/lib/jvm"))) {
+            return jdks.filter(jdk ->
+                            jdk.toString().contains("-17-")
+                                    && Files.exists(jdk.resolve("bin/javac")))
+                    .findAny()
+                    .orElseThrow(
+                            () -> new IllegalStateException("install a JDK 17 in /usr/lib/jvm"));
+        }
+    }
+
     static OutsideProjects install(Path folder) throws IOException, InterruptedException {
         OutsideProjects projects = new OutsideProjects(Repository.enclosing().root(), folder);
         List<String> command =

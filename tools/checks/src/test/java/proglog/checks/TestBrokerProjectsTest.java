@@ -2,6 +2,7 @@ package proglog.checks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static proglog.checks.OutsideProjects.JAVA_25;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,7 +38,6 @@ final class TestBrokerProjectsTest {
     private static final String VERSION = "0.1.0-SNAPSHOT";
     private static final String SHOP = "examples/kafka-test";
     private static final String OTHERS = "tools/checks/src/test/resources/kafka-test/";
-    private static final Path JAVA_25 = Path.of(System.getProperty("java.home"));
 
     private OutsideProjects projects;
     private Path java17;
@@ -46,15 +45,7 @@ final class TestBrokerProjectsTest {
     @BeforeAll
     void install(@TempDir Path folder) throws IOException, InterruptedException {
         projects = OutsideProjects.install(folder);
-        try (Stream<Path> jdks = Files.list(Path.of("/usr/lib/jvm"))) {
-            java17 =
-                    jdks.filter(jdk ->
-                                    jdk.toString().contains("-17-")
-                                            && Files.exists(jdk.resolve("bin/javac")))
-                            .findAny()
-                            .orElseThrow(() ->
-                                    new IllegalStateException("install a JDK 17 in /usr/lib/jvm"));
-        }
+        java17 = OutsideProjects.java17();
     }
 
     private void assertPasses(Path program, Path jdk, String test)

@@ -7,13 +7,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// `./proglog install`: copies what an application needs into a Maven repository. That is the
-/// client, the two kits for tests with the modules that the node is made of, and the BOM.
-/// Immutable.
+/// client, the kits for tests with the modules that the node is made of, and the BOM. Immutable.
 record Libraries(Checkout checkout) {
 
     /// What has to be built for that.
     static final List<String> MODULES =
-            List.of("ch10-deploy/test-kit", "ch10-deploy/kafka-test", "tools/bom");
+            List.of(
+                    "ch10-deploy/test-kit",
+                    "ch10-deploy/kafka-test",
+                    "ch10-deploy/kafka-dropin",
+                    "tools/bom");
 
     /// For `./proglog dist`: takes a built checkout, and the repository's directory.
     public static void main(String[] args) {
@@ -32,8 +35,8 @@ record Libraries(Checkout checkout) {
         copyTo(repository);
         machine.out()
                 .printf(
-                        "dev.proglog:proglog-client, proglog-test and proglog-kafka-test, version"
-                                + " %s, are in %s%n",
+                        "dev.proglog:proglog-client, proglog-test, proglog-kafka-test and"
+                                + " proglog-kafka-dropin, version %s, are in %s%n",
                         checkout.version(), repository);
     }
 

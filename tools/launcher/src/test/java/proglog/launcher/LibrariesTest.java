@@ -25,7 +25,13 @@ final class LibrariesTest {
 
         assertThat(Text.names(ours))
                 .containsExactly(
-                        "bom", "ch03-storage", "ch10-deploy", "kafka-test", "parent", "test-kit");
+                        "bom",
+                        "ch03-storage",
+                        "ch10-deploy",
+                        "kafka-dropin",
+                        "kafka-test",
+                        "parent",
+                        "test-kit");
         assertThat(Text.names(ours.resolve("test-kit/1.0")))
                 .containsExactly(
                         "test-kit-1.0.jar",

@@ -22,6 +22,7 @@ final class ToyCheckout {
                     "ch10-deploy",
                     "ch10-deploy/test-kit",
                     "ch10-deploy/kafka-test",
+                    "ch10-deploy/kafka-dropin",
                     "tools/bom",
                     "tools/suite");
 

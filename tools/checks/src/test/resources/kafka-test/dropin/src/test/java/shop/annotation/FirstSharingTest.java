@@ -1,0 +1,3 @@
+package shop.annotation;
+
+class FirstSharingTest extends SharedContext {}

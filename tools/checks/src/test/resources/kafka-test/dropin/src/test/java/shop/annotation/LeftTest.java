@@ -1,0 +1,6 @@
+package shop.annotation;
+
+import org.springframework.kafka.test.context.EmbeddedKafka;
+
+@EmbeddedKafka(topics = "left")
+class LeftTest extends SideBySide {}
