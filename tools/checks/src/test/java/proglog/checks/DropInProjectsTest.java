@@ -104,6 +104,12 @@ final class DropInProjectsTest {
         if (boot.startsWith("3.3")) { // its @ServiceConnection knows only the older container
             Files.delete(program.resolve(TESTS + "containers/ServiceConnectionTest.java"));
             tests--;
+            Path bean = program.resolve(TESTS + "containers/ContainerBeanTest.java");
+            Files.writeString(
+                    bean,
+                    Files.readString(bean)
+                            .replace("kafka.Confluent", "containers.")
+                            .replace("Confluent", ""));
         }
 
         assertThat(assertPasses(tests, program, OutsideProjects.java17())).containsOnlyOnce(LINE);

@@ -1,6 +1,5 @@
 package proglog.kafkatest.dropin;
 
-import org.testcontainers.utility.MountableFile;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
@@ -15,6 +14,7 @@ import org.testcontainers.containers.output.OutputFrame;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.lifecycle.Startables;
 import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.MountableFile;
 import proglog.kafkatest.TestBroker;
 
 /// The superclass of Testcontainers' containers for Kafka. It runs a [TestBroker] with the

@@ -8,7 +8,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.boot.testcontainers.service.connection.ServiceConnection;
 import org.springframework.context.annotation.Bean;
-import org.testcontainers.containers.KafkaContainer;
+import org.testcontainers.kafka.ConfluentKafkaContainer;
 import org.testcontainers.utility.DockerImageName;
 import shop.Shop;
 
@@ -19,8 +19,9 @@ class ContainerBeanTest {
     static class Containers {
         @Bean
         @ServiceConnection
-        KafkaContainer kafka() {
-            return new KafkaContainer(DockerImageName.parse("confluentinc/cp-kafka:7.8.0"));
+        ConfluentKafkaContainer kafka() {
+            return new ConfluentKafkaContainer(
+                    DockerImageName.parse("confluentinc/cp-kafka:7.8.0"));
         }
     }
 
