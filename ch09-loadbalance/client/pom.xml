@@ -256,6 +256,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
+            <!-- The POM lies beside the jar, and a copy would count towards the library's 12 MB. -->
+            <addMavenDescriptor>false</addMavenDescriptor>
             <manifestEntries>
               <Automatic-Module-Name>dev.proglog.client</Automatic-Module-Name>
             </manifestEntries>
