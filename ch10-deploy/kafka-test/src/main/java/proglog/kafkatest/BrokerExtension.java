@@ -85,10 +85,8 @@ final class BrokerExtension
     }
 
     // Only a condition comes before the test's instance, and before the `beforeAll` in which
-    // another
-    // extension starts the application. But a class that a later condition may skip can wait,
-    // unless
-    // it has such an extension.
+    // another extension starts the application. But a class that a later condition may skip can
+    // wait, unless it has such an extension.
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         if (context.getTestMethod().isEmpty()
