@@ -16,6 +16,8 @@ record OutsideProjects(Path root, Path folder) {
 
     static final Path JAVA_25 = Path.of(System.getProperty("java.home"));
 
+    private static final String OTHERS = "others";
+
     static Path java17() throws IOException {
         try (Stream<Path> jdks = Files.list(Path.of("/usr/lib/jvm"))) {
             return jdks.filter(jdk ->
@@ -38,7 +40,22 @@ record OutsideProjects(Path root, Path folder) {
         Outcome installed =
                 Outcome.of(folder, Map.of("JAVA_HOME", System.getProperty("java.home")), command);
         assertThat(installed.exitCode()).as(installed.printed()).isZero();
+
+        // Proglog's own artifacts in the user's repository may be older, and would win.
+        String home = System.getProperty("user.home");
+        Path usual = Path.of(System.getProperty("maven.repo.local", home + "/.m2/repository"));
+        linkAllBut("dev", usual, folder.resolve(OTHERS));
+        linkAllBut("proglog", usual.resolve("dev"), folder.resolve(OTHERS).resolve("dev"));
         return projects;
+    }
+
+    private static void linkAllBut(String name, Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        try (Stream<Path> all = Files.exists(from) ? Files.list(from) : Stream.empty()) {
+            for (Path one : all.filter(one -> !one.endsWith(name)).toList()) {
+                Files.createSymbolicLink(to.resolve(one.getFileName()), one.toAbsolutePath());
+            }
+        }
     }
 
     Path repository() {
@@ -68,15 +85,12 @@ record OutsideProjects(Path root, Path folder) {
     /// user's.
     Outcome maven(Path program, Path jdk, String... words)
             throws IOException, InterruptedException {
-        String usual =
-                System.getProperty(
-                        "maven.repo.local", System.getProperty("user.home") + "/.m2/repository");
         List<String> command =
                 new ArrayList<>(List.of(root.resolve("mvnw").toString(), "-B", "-q"));
         command.addAll(
                 List.of(
                         "-Dmaven.repo.local=" + folder.resolve("local"),
-                        "-Dmaven.repo.local.tail=" + usual));
+                        "-Dmaven.repo.local.tail=" + folder.resolve(OTHERS)));
         command.addAll(List.of(words));
         Map<String, String> environment =
                 Map.of(
