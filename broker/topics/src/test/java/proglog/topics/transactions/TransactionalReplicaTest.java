@@ -34,7 +34,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import proglog.Deadline;
 import proglog.LogCursor;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
@@ -321,7 +320,7 @@ final class TransactionalReplicaTest {
         String cluster = new NodeFiles(directory).clusterId();
         ClusterNode self = replica.log().consensus().nodes().getFirst();
         Path linked = Files.createDirectory(directory.resolve("linked"));
-        var _ = JRaftGroups.linkSnapshot(replica.log().consensus(), linked, Deadline.never());
+        var _ = JRaftGroups.linkSnapshot(replica.state().engine(), linked, LoneReplica.deadline());
         close();
         directory = directory.resolve("restored");
         NodeFiles restored = new NodeFiles(directory);
