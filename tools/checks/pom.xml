@@ -263,7 +263,6 @@
             <id>declared-is-used</id>
             <configuration>
               <usedDependencies>
-                <dependency>dev.proglog:ch03-storage</dependency>
                 <dependency>dev.proglog:ch04-grpc</dependency>
                 <dependency>dev.proglog:ch06-observability</dependency>
                 <dependency>dev.proglog:ch07-discovery</dependency>
