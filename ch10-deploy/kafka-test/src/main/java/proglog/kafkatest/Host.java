@@ -13,11 +13,11 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import proglog.kafkatest.Brokers.Call;
-import proglog.kafkatest.Brokers.Reply;
+import proglog.kafkatest.HostCalls.Call;
+import proglog.kafkatest.HostCalls.Reply;
 
-/// The child process, which hosts all brokers of one JVM of tests. It serves each call of [Brokers]
-/// on a thread of its own, and writes the server log to its standard error.
+/// The child process, which hosts all brokers of one JVM of tests. It serves each call of
+/// [HostCalls] on a thread of its own, and writes the server log to its standard error.
 ///
 /// It ends with its standard input, and so also when the tests' JVM is killed, or by Ctrl-C. It
 /// then deletes its directory.
@@ -66,7 +66,7 @@ final class Host {
 
     private Reply serve(Call call) {
         Method method =
-                Stream.of(Brokers.class.getMethods())
+                Stream.of(HostCalls.class.getMethods())
                         .filter(one -> one.getName().equals(call.method()))
                         .findAny()
                         .orElseThrow();

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import proglog.kafkatest.Brokers.Call;
-import proglog.kafkatest.Brokers.Reply;
+import proglog.kafkatest.HostCalls.Call;
+import proglog.kafkatest.HostCalls.Reply;
 
 /// This JVM's side of its [Host]. The first broker starts the host, which then stays warm until
 /// this JVM ends. The end of its server log is kept in memory. Thread-safe.
@@ -131,11 +131,11 @@ final class HostProcess {
 
     /// Calls the host. A call that the host rejects throws an `IllegalArgumentException`, and any
     /// other failure an `IllegalStateException`.
-    Brokers brokers() {
-        return (Brokers)
+    HostCalls brokers() {
+        return (HostCalls)
                 Proxy.newProxyInstance(
-                        Brokers.class.getClassLoader(),
-                        new Class<?>[] {Brokers.class},
+                        HostCalls.class.getClassLoader(),
+                        new Class<?>[] {HostCalls.class},
                         (proxy, method, arguments) -> call(method.getName(), List.of(arguments)));
     }
 

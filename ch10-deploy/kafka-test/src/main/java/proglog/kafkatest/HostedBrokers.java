@@ -12,7 +12,7 @@ import proglog.cli.dev.HostedNode;
 import proglog.cli.dev.NodeHost;
 
 /// The brokers in the [Host], each with a directory that is named after its number. Thread-safe.
-final class HostedBrokers implements Brokers {
+final class HostedBrokers implements HostCalls {
 
     private final Path directory;
     private final NodeHost nodes;

@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import proglog.kafkatest.Brokers.Started;
+import proglog.kafkatest.HostCalls.Started;
 
 /// One run of a broker's node, from a start to a kill or a crash. Thread-safe.
 final class NodeRun {

@@ -80,7 +80,7 @@ public final class TestBroker implements AutoCloseable {
     }
 
     // Ends a node, also on a thread that is interrupted. A host that has crashed has no nodes.
-    private static void end(HostProcess host, Consumer<Brokers> call) {
+    private static void end(HostProcess host, Consumer<HostCalls> call) {
         boolean wasInterrupted = Thread.interrupted();
         try {
             if (host.isAlive()) {
@@ -207,7 +207,7 @@ public final class TestBroker implements AutoCloseable {
         return now;
     }
 
-    Brokers brokers() {
+    HostCalls brokers() {
         return running().host().brokers();
     }
 

@@ -50,7 +50,7 @@ final class TopicRecords {
         }
     }
 
-    /// See [Brokers#read].
+    /// See [HostCalls#read].
     @Nullable List<TestRecord> read(int least, Duration timeout) {
         try (var consumer = clients.consumer()) {
             boolean exists =

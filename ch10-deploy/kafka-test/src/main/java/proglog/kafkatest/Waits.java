@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /// Waits for what an application does on a [TestBroker]. A wait that times out fails the test with
-/// an `AssertionError`, which says who is behind and by how much. Immutable.
+/// an `AssertionError`, which names the topic or partition that is behind. Immutable.
 public final class Waits {
 
     private static final int MOST_FINDINGS = 10;

@@ -3,7 +3,7 @@
 ///
 /// ```text
 ///   the tests' JVM                          one child process, on Java 25
-///   TestBroker ─▶ HostProcess ── Brokers ─▶ Host ─▶ HostedBrokers ─▶ a node for each broker
+///   TestBroker ─▶ HostProcess ─ HostCalls ─▶ Host ─▶ HostedBrokers ─▶ a node for each broker
 /// ```
 ///
 /// **In the tests' JVM.** [Waits] waits for records and groups, and [Requests] adds a [Fault].
@@ -11,7 +11,7 @@
 /// [BrokerExtension]. [HostProcess] starts the child with a Java of [Jdks], on the [NodeJars],
 /// which are resources of the kit, and in a [NodeDirectory].
 ///
-/// **In the child.** [Host] and [HostedBrokers] serve the calls of [Brokers]. [TopicRecords] and
+/// **In the child.** [Host] and [HostedBrokers] serve the calls of [HostCalls]. [TopicRecords] and
 /// [GroupProgress] use Kafka's own clients, of [HostClients]. Only these five classes use the
 /// node's jars, and the tests' JVM never loads them.
 ///

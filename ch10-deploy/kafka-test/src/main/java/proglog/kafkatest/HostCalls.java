@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// What the tests' JVM asks of its [Host]. Each call travels as a serialized [Call] on the host's
 /// standard input, and its [Reply] on the standard output. The caller numbers the brokers.
 /// Thread-safe.
-interface Brokers {
+interface HostCalls {
 
     /// A call of one of these methods.
     ///
