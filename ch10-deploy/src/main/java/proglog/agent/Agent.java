@@ -130,7 +130,8 @@ public final class Agent implements AutoCloseable {
         parts.add(HealthMetrics.show(health, telemetry), Runnable::run);
         broker.serveHttp(admin, console);
         if (config.kafka().isPresent()) {
-            broker.serveKafka(config.kafka().get(), clients, config.node().clusterId());
+            console.watch(
+                    broker.serveKafka(config.kafka().get(), clients, config.node().clusterId()));
         }
         LogServer server =
                 wiring.serve(

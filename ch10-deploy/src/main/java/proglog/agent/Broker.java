@@ -21,6 +21,7 @@ import proglog.http.Handler;
 import proglog.kafka.DevListener;
 import proglog.kafka.KafkaConfig;
 import proglog.kafka.KafkaPort;
+import proglog.kafka.faults.FaultConfig;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
 import proglog.observability.MeteredLog;
@@ -130,7 +131,8 @@ final class Broker {
     }
 
     /// Opens Kafka's port for the callers that `clients` admits.
-    void serveKafka(KafkaConfig config, Security clients, String clusterId) throws IOException {
+    KafkaPort serveKafka(KafkaConfig config, Security clients, String clusterId)
+            throws IOException {
         KafkaPort port =
                 KafkaPort.start(config, logs.topics(), clients, telemetry.meter(), clusterId);
         logs.watchLimits(port::usage);
@@ -139,17 +141,22 @@ final class Broker {
         if (!config.isPlaintext() || config.listeners().size() > 1) {
             logs.expectOnAllNodes(() -> CommonSettings.usersFile(port));
         }
+        return port;
     }
 
     /// Opens Kafka's port for everyone, and serves its fault rules on the admin port.
     KafkaPort serveKafkaForDev(
-            List<DevListener> listeners, int autoCreate, String clusterId, AdminServer admin)
+            List<DevListener> listeners,
+            FaultConfig config,
+            int autoCreate,
+            String clusterId,
+            AdminServer admin)
             throws IOException {
         KafkaPort port =
                 KafkaPort.startForDev(
-                        listeners, autoCreate, logs.topics(), telemetry.meter(), clusterId);
+                        listeners, config, autoCreate, logs.topics(), telemetry.meter(), clusterId);
         logs.watchLimits(parts.add(port, KafkaPort::close)::usage);
-        Handler faults = port.faults();
+        Handler faults = port.faults().orElseThrow().route();
         for (String path : List.of("/faults", "/faults/")) {
             admin.route(path, Map.of("GET", faults, "POST", faults, "DELETE", faults));
         }

@@ -18,6 +18,7 @@ import proglog.consensus.PositionCommand;
 import proglog.consensus.ReplicatedLog;
 import proglog.consensus.ReplicatedLogConfig;
 import proglog.consensus.jraft.JRaftConsensus;
+import proglog.console.Console;
 import proglog.console.RejectionPage;
 import proglog.console.SettingView;
 import proglog.grpc.LogServer;
@@ -28,6 +29,7 @@ import proglog.http.Request;
 import proglog.http.Response;
 import proglog.kafka.DevListener;
 import proglog.kafka.KafkaPort;
+import proglog.kafka.faults.FaultConfig;
 import proglog.observability.AdminServer;
 import proglog.observability.Health;
 import proglog.observability.HealthWatch;
@@ -88,6 +90,7 @@ public final class DevNode {
             Configuration settings,
             CompletableFuture<MutualTls> peer,
             List<DevListener> listeners,
+            FaultConfig faults,
             String kafkaClusterId,
             Parts parts)
             throws IOException {
@@ -101,9 +104,12 @@ public final class DevNode {
         List<SettingView> chosen =
                 settings.shown().stream().filter(one -> !one.origin().equals("default")).toList();
         codecs.await();
-        broker.serveHttp(admin, AdminPort.console(config, chosen, admin, telemetry));
+        Console console = AdminPort.console(config, chosen, admin, telemetry);
+        broker.serveHttp(admin, console);
         int autoCreate = SettingType.limit(settings.text(Setting.KAFKA_AUTO_CREATE));
-        KafkaPort kafka = broker.serveKafkaForDev(listeners, autoCreate, kafkaClusterId, admin);
+        KafkaPort kafka =
+                broker.serveKafkaForDev(listeners, faults, autoCreate, kafkaClusterId, admin);
+        console.watch(kafka);
         var _ = Deadline.after(START).poll(POLL_PERIOD, () -> node.logs.starting().isEmpty());
         node.health.started();
         parts.add(HealthWatch.start(node.health, Duration.ofSeconds(1)), HealthWatch::close);

@@ -8,15 +8,22 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import proglog.CommitLog;
 import proglog.background.BackgroundThread;
+import proglog.consensus.ClusterNode;
 import proglog.consensus.Consensus;
 import proglog.consensus.PeerNetwork;
 import proglog.consensus.ReplicatedLog;
 import proglog.grpc.Parts;
 import proglog.http.Handler;
+import proglog.kafka.KafkaPort;
+import proglog.kafka.RejectedRequests;
+import proglog.kafka.faults.Faults;
 import proglog.loadbalance.ClusterService;
+import proglog.loadbalance.FanOut;
 import proglog.observability.AdminServer;
 import proglog.security.Authorizer;
 import proglog.topics.TopicServer;
@@ -36,6 +43,8 @@ public final class Console implements AutoCloseable {
     private final List<SettingView> settings;
     private final ReadPermits permits = new ReadPermits();
     private final Parts parts = new Parts();
+    private volatile Optional<KafkaPort> kafka = Optional.empty();
+    private volatile Supplier<List<RejectedRequests>> ofPeers = List::of; // set by start
 
     private Console(
             String name,
@@ -75,7 +84,16 @@ public final class Console implements AutoCloseable {
 
     /// The gRPC service through which other nodes' consoles read this node's status.
     public BindableService service(ReplicatedLog log) {
-        return new StatusService(status(log), settings, consoles);
+        return new StatusService(status(log), settings, this::rejections, consoles);
+    }
+
+    /// Shows the faults of `port`, and what it rejects.
+    public void watch(KafkaPort port) {
+        kafka = Optional.of(port);
+    }
+
+    private List<RejectedRequests> rejections() {
+        return kafka.map(KafkaPort::rejections).orElse(List.of());
     }
 
     private LocalStatus status(ReplicatedLog log) {
@@ -90,6 +108,7 @@ public final class Console implements AutoCloseable {
     public void start(AdminServer admin, PeerNetwork network, ReplicatedLog log, CommitLog records)
             throws IOException {
         PeerStatusClient peers = new PeerStatusClient(network, consoles);
+        ofPeers = () -> rejectionsOf(log.consensus().nodes(), peers);
         LeadershipHistory history = new LeadershipHistory(InstantSource.system());
         ClusterView view =
                 new ClusterView(
@@ -123,9 +142,15 @@ public final class Console implements AutoCloseable {
         data.put("logs", _ -> PartitionRoutes.none());
         data.put("topics", _ -> TopicRoutes.none());
         data.put("groups", _ -> GroupRoutes.none());
+        data.put("clients", _ -> ClientsRoute.none());
         data.put("notes", _ -> NodeNotesRoute.of(List.of(), Map.of()));
         new ConsoleRoutes(view, PageFiles.load(consoles), data, new AppendRoute(records)::append)
                 .addTo(admin, new RequestGuard(consoles));
+    }
+
+    private List<RejectedRequests> rejectionsOf(List<ClusterNode> nodes, PeerStatusClient peers) {
+        List<ClusterNode> others = nodes.stream().filter(one -> !one.name().equals(name)).toList();
+        return FanOut.CALLS.map(others, peers::rejections).stream().flatMap(List::stream).toList();
     }
 
     /// Adds the routes for partitions, topics and groups to `admin`. `rules` say who sees which.
@@ -134,6 +159,12 @@ public final class Console implements AutoCloseable {
         new PartitionRoutes(logs, rules, permits).addTo(admin, guard);
         new TopicRoutes(logs, rules, permits).addTo(admin, guard);
         new GroupRoutes(logs, rules).addTo(admin, guard);
+        var clients =
+                new ClientsRoute(
+                        () -> kafka.flatMap(KafkaPort::faults).map(Faults::live).orElse(List.of()),
+                        () -> Stream.concat(rejections().stream(), ofPeers.get().stream()).toList(),
+                        rules);
+        admin.route("/console/clients", ConsoleRoutes.reading(guard, clients::read));
         admin.route(
                 "/console/notes",
                 ConsoleRoutes.reading(

@@ -19,6 +19,7 @@ final class PageFiles {
             List.of(
                     "append",
                     "browse",
+                    "clients",
                     "console",
                     "consumers",
                     "download",

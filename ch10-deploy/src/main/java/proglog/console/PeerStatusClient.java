@@ -16,11 +16,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import proglog.consensus.ClusterNode;
 import proglog.consensus.PeerNetwork;
+import proglog.console.v1.GetRejectionsRequest;
 import proglog.console.v1.GetSettingsRequest;
 import proglog.console.v1.GetStatusRequest;
 import proglog.console.v1.NodesGrpc;
+import proglog.kafka.RejectedRequests;
 
-/// Requests the status and the settings of other nodes. Thread-safe.
+/// Requests the status, the settings and the rejections of other nodes. Thread-safe.
 final class PeerStatusClient {
 
     /// A node that has responded so far gets longer: it may only be slow. One that is gone must not
@@ -64,7 +66,7 @@ final class PeerStatusClient {
         try {
             return Optional.of(
                     StatusCodec.decode(
-                            stub(node, gone.contains(node.name()) ? TIMEOUT_IF_GONE : TIMEOUT)
+                            stub(node)
                                     .getStatus(
                                             GetStatusRequest.newBuilder()
                                                     .setConsole(consoles.self())
@@ -79,6 +81,25 @@ final class PeerStatusClient {
     List<SettingView> settings(ClusterNode node) {
         return StatusCodec.decode(
                 stub(node, SETTINGS_TIMEOUT).getSettings(GetSettingsRequest.getDefaultInstance()));
+    }
+
+    /// The rejections of `node`; none if it does not respond in time, or has a version that does
+    /// not tell them.
+    List<RejectedRequests> rejections(ClusterNode node) {
+        try {
+            return stub(node)
+                    .getRejections(GetRejectionsRequest.getDefaultInstance())
+                    .getRejectionsList()
+                    .stream()
+                    .map(StatusCodec::decode)
+                    .toList();
+        } catch (StatusRuntimeException _) {
+            return List.of();
+        }
+    }
+
+    private NodesGrpc.NodesBlockingStub stub(ClusterNode node) {
+        return stub(node, gone.contains(node.name()) ? TIMEOUT_IF_GONE : TIMEOUT);
     }
 
     private NodesGrpc.NodesBlockingStub stub(ClusterNode node, Duration timeout) {

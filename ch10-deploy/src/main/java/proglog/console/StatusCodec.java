@@ -4,9 +4,11 @@ import java.util.List;
 import proglog.console.v1.GetSettingsResponse;
 import proglog.console.v1.GetStatusResponse;
 import proglog.console.v1.Pace;
+import proglog.console.v1.Rejection;
 import proglog.console.v1.Segment;
+import proglog.kafka.RejectedRequests;
 
-/// Converts a node's status and settings to and from their gRPC messages.
+/// Converts a node's status, settings and rejections to and from their gRPC messages.
 final class StatusCodec {
 
     private StatusCodec() {}
@@ -86,6 +88,27 @@ final class StatusCodec {
                 .map(setting ->
                         new SettingView(setting.getName(), setting.getValue(), setting.getOrigin()))
                 .toList();
+    }
+
+    static Rejection encode(RejectedRequests rejected) {
+        return Rejection.newBuilder()
+                .setClientId(rejected.clientId())
+                .setRequest(rejected.request())
+                .setTopic(rejected.topic())
+                .setError(rejected.error())
+                .setCount(rejected.count())
+                .setLastMillis(rejected.lastMillis())
+                .build();
+    }
+
+    static RejectedRequests decode(Rejection message) {
+        return new RejectedRequests(
+                message.getClientId(),
+                message.getRequest(),
+                message.getTopic(),
+                message.getError(),
+                message.getCount(),
+                message.getLastMillis());
     }
 
     private static NodeStatus.Segment decode(Segment segment) {

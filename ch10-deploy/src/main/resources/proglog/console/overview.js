@@ -5,6 +5,7 @@ import { amount, badge, box, counted, element, link, poll, riskText, sum, terms,
 import { grid, numbers } from './table.js';
 import { NO_TOPICS, TOPIC_COLUMNS, measure, totalSize } from './topics.js';
 import { GROUP_COLUMNS } from './groups.js';
+import { clientCards, faultsText } from './clients.js';
 import { oldText } from './transactions.js';
 
 /** @typedef {import('./topics.js').Topic} Topic */
@@ -133,7 +134,8 @@ function borrowPace(signal) {
 }
 
 /** @param {import('./view.js').View} view */
-export function overview({ root, signal }) {
+export function overview(view) {
+  const { root, signal } = view;
   const headline = element('p', { id: 'health', className: 'headline', role: 'status' }, 'Checking');
   const others = element('ul', { id: 'findings', className: 'badges' });
   const totals = element('dl', { id: 'totals', className: 'figures' });
@@ -141,6 +143,12 @@ export function overview({ root, signal }) {
   const health = box('', make('h2', '', 'Health'), headline, others, totals);
   root.append(element('section', { className: 'summary card', ariaLabel: 'Health and rates' }, health, borrowPace(signal)));
   const warn = warnings(root);
+  /** @type {import('./clients.js').Fault[]} */
+  let faults = [];
+  clientCards(view, '', (live) => {
+    faults = live;
+    draw();
+  });
   root.append(panels);
   const fillTopics = panel(panels, 'busiest', 'Busiest topics', link(url(['topics']), 'All topics'), TOPIC_COLUMNS);
   const fillGroups = panel(panels, 'lagging', 'Lagging groups', link(url(['groups']), 'All groups'), GROUP_COLUMNS.filter(({ name }) => name !== 'topics' && name !== 'partitions'));
@@ -244,7 +252,8 @@ export function overview({ root, signal }) {
     if (!cluster) return;
     const behind = lagging();
     const unread = notesResult?.failure && !topics.failure ? [['warn', "The nodes' warnings cannot be read"]] : [];
-    drawHealth([...findings(topics, groups, behind, notes, warned), ...unread]);
+    const injected = faults.length ? [['warn', faultsText(faults)]] : [];
+    drawHealth([...findings(topics, groups, behind, notes, warned), ...injected, ...unread]);
     $('busiest').classList.toggle('stale', isDoubtful());
     drawWarnings();
     drawTopics(behind);

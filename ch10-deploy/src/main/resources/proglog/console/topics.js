@@ -3,6 +3,7 @@ import { make, size, whole } from './page.js';
 import { amount, atLeast, badge, box, element, figures, heading, link, riskText, sum, url, warnings, watch } from './view.js';
 import { numbers, table } from './table.js';
 import { recordsTab, topicPath } from './browse.js';
+import { clientCards } from './clients.js';
 import { consumersTab } from './groups.js';
 import { produceTab } from './produce.js';
 import { heldBack } from './transactions.js';
@@ -90,6 +91,7 @@ export function topicView(view, name, tab) {
   });
   const summary = figures(view.root);
   const warn = warnings(view.root);
+  clientCards(view, name);
   if (last?.details.topic.name === name && performance.now() - last.at < 3000) draw(last);
 
   /** @param {{details: Details, rate: number}} known */

@@ -2,6 +2,7 @@ package proglog.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,14 +37,20 @@ import org.apache.kafka.common.requests.RequestUtils;
 import org.jspecify.annotations.Nullable;
 
 /// Sends single requests of Kafka's protocol, as no client would. For one thread only.
-final class RawKafka implements AutoCloseable {
+public final class RawKafka implements Closeable {
 
     private static final short PRODUCE_VERSION = 9;
 
     private final Socket socket;
+    private final String clientId;
     private final Deque<RequestHeader> sent = new ArrayDeque<>();
 
     RawKafka(Socket socket) throws IOException {
+        this(socket, "raw");
+    }
+
+    public RawKafka(Socket socket, String clientId) throws IOException {
+        this.clientId = clientId;
         this.socket = socket;
         socket.setSoTimeout(60_000);
         socket.setTcpNoDelay(true);
@@ -66,10 +73,10 @@ final class RawKafka implements AutoCloseable {
         socket.getOutputStream().write(bytes);
     }
 
-    void send(ApiMessage request, int version) throws IOException {
+    public void send(ApiMessage request, int version) throws IOException {
         RequestHeader header =
                 new RequestHeader(
-                        ApiKeys.forId(request.apiKey()), (short) version, "raw", sent.size());
+                        ApiKeys.forId(request.apiKey()), (short) version, clientId, sent.size());
         ByteBuffer bytes =
                 RequestUtils.serialize(
                         header.data(), header.headerVersion(), request, (short) version);
@@ -84,13 +91,13 @@ final class RawKafka implements AutoCloseable {
     }
 
     /// The answer to the oldest request that has none yet.
-    AbstractResponse receive() throws IOException {
+    public AbstractResponse receive() throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         return AbstractResponse.parseResponse(
                 ByteBuffer.wrap(in.readNBytes(in.readInt())), sent.remove());
     }
 
-    AbstractResponse call(ApiMessage request, int version) throws IOException {
+    public AbstractResponse call(ApiMessage request, int version) throws IOException {
         send(request, version);
         return receive();
     }
@@ -117,7 +124,7 @@ final class RawKafka implements AutoCloseable {
     }
 
     /// Sends `batch` to the first partition of `topic`.
-    void produce(String topic, MemoryRecords batch) throws IOException {
+    public void produce(String topic, MemoryRecords batch) throws IOException {
         produce(topic, batch, -1);
     }
 
@@ -144,7 +151,7 @@ final class RawKafka implements AutoCloseable {
     }
 
     /// The offset that the next answer to [#produce] gives, or the name of its error.
-    String produced() throws IOException {
+    public String produced() throws IOException {
         PartitionProduceResponse result =
                 ((ProduceResponse) receive())
                         .data()
@@ -159,7 +166,8 @@ final class RawKafka implements AutoCloseable {
     }
 
     /// The batches of the first partition of `topic`, from `offset` on.
-    List<RecordBatch> fetch(String topic, long offset, int bytes, int version) throws IOException {
+    public List<RecordBatch> fetch(String topic, long offset, int bytes, int version)
+            throws IOException {
         var partition =
                 new FetchRequestData.FetchPartition()
                         .setFetchOffset(offset)
@@ -178,7 +186,7 @@ final class RawKafka implements AutoCloseable {
     }
 
     /// Whether the node closes the connection without another answer.
-    boolean isEnded() throws IOException {
+    public boolean isEnded() throws IOException {
         try {
             return socket.getInputStream().read() < 0;
         } catch (SocketException | SSLException _) {

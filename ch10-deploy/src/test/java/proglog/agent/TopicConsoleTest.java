@@ -129,6 +129,18 @@ final class TopicConsoleTest {
     }
 
     @Test
+    void onlyAViewerThatMayInspectTheNodeSeesRejectedRequests() throws Exception {
+        try (RawKafka raw = kafka.raw("a", Optional.of("nobody"))) {
+            raw.produce("secret", RawKafka.batch(1, 0, 1));
+            assertThat(raw.produced()).isEqualTo("TOPIC_AUTHORIZATION_FAILED");
+        }
+
+        assertThat(send("root", get("/clients"))).contains("\"topic\":\"secret\"");
+        assertThat(send("nobody", get("/clients")))
+                .isEqualTo("200 {\"faults\":[],\"rejections\":[]}");
+    }
+
+    @Test
     @Tag("external")
     @Tag("slow")
     void aNodesCardCountsTheRecordsOfItsReplicas() {

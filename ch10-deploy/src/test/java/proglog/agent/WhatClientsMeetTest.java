@@ -59,6 +59,27 @@ final class WhatClientsMeetTest {
 
     @Test
     @Tag("cluster")
+    @Tag("long")
+    void eachConsoleAddsUpTheRejectionsOfAllNodes(@TempDir Path folder) throws Exception {
+        try (TestAgents agents = TestAgents.in(folder)) {
+            TestKafka kafka = new TestKafka(agents, List.of("a", "b", "c"));
+            agents.startThree();
+            for (String node : List.of("a", "b")) {
+                try (RawKafka raw = kafka.raw(node, Optional.of("nobody"))) {
+                    raw.produce("orders", RawKafka.batch(1, 0, 1));
+                    assertThat(raw.produced()).isEqualTo("TOPIC_AUTHORIZATION_FAILED");
+                }
+            }
+
+            Background.until(() ->
+                    agents.admin("c", "/console/clients?topic=orders")
+                            .body()
+                            .contains("\"error\":\"TOPIC_AUTHORIZATION_FAILED\",\"count\":2"));
+        }
+    }
+
+    @Test
+    @Tag("cluster")
     @Tag("slow")
     void nodesWithOneAddressWarnUntilOneOfThemStops(@TempDir Path folder) throws Exception {
         try (TestAgents agents = TestAgents.in(folder);

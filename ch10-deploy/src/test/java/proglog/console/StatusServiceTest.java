@@ -22,7 +22,7 @@ final class StatusServiceTest {
     void returnsItsStatusAndStoresTheCallersConsole() {
         List<GetStatusResponse> responses = new ArrayList<>();
         List<String> ends = new ArrayList<>();
-        StatusService service = new StatusService(() -> status, List.of(), consoles);
+        StatusService service = new StatusService(() -> status, List.of(), List::of, consoles);
 
         service.getStatus(
                 GetStatusRequest.newBuilder().setConsole("node-1:8413").build(),
@@ -53,7 +53,7 @@ final class StatusServiceTest {
         List<SettingView> settings = List.of(new SettingView("zone", "a", "--zone"));
         List<Object> heard = new ArrayList<>();
 
-        new StatusService(() -> status, settings, consoles)
+        new StatusService(() -> status, settings, List::of, consoles)
                 .getSettings(
                         GetSettingsRequest.getDefaultInstance(),
                         new StreamObserver<>() {

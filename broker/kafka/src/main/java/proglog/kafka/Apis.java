@@ -2,6 +2,7 @@ package proglog.kafka;
 
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -75,6 +76,7 @@ import proglog.kafka.produce.ProduceApi;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.DevAdvice;
 import proglog.kafka.protocol.ErrorCodes;
+import proglog.kafka.protocol.InjectedError.Place;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.Reauthorization;
@@ -92,27 +94,6 @@ import proglog.topics.Topics;
 final class Apis {
 
     private static final Duration LOADING = Duration.ofSeconds(2);
-
-    // Repeating these requests changes nothing, and their responses can be much larger than they
-    // are.
-    private static final Set<ApiKeys> QUERIES =
-            Set.of(
-                    ApiKeys.METADATA,
-                    ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
-                    ApiKeys.DESCRIBE_ACLS,
-                    ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
-                    ApiKeys.DESCRIBE_LOG_DIRS,
-                    ApiKeys.DESCRIBE_PRODUCERS,
-                    ApiKeys.LIST_PARTITION_REASSIGNMENTS,
-                    ApiKeys.LIST_TRANSACTIONS,
-                    ApiKeys.DESCRIBE_TRANSACTIONS,
-                    ApiKeys.FIND_COORDINATOR,
-                    ApiKeys.LIST_GROUPS,
-                    ApiKeys.DESCRIBE_GROUPS,
-                    ApiKeys.CONSUMER_GROUP_DESCRIBE,
-                    ApiKeys.OFFSET_FETCH,
-                    ApiKeys.LIST_CONFIG_RESOURCES,
-                    ApiKeys.DESCRIBE_CONFIGS);
 
     private final MemoryPool responses = new MemoryPool(Limits.BUDGET_BYTES);
     private final FetchSessions sessions = new FetchSessions(Limits.SESSION_PARTITIONS);
@@ -132,6 +113,7 @@ final class Apis {
     private final TransactionOffsetsApi transactionOffsets;
     private final TransactionAdminApi transactionAdmin;
     private final PortMetrics metrics;
+    private final Rejections rejections;
     private final AdminApis admin;
 
     Apis(
@@ -163,6 +145,7 @@ final class Apis {
                 new TransactionOffsetsApi(all.transactions(), coordinator, commits, late);
         transactionAdmin = new TransactionAdminApi(cache, all.transactions());
         metrics = new PortMetrics(cache, all.replicas(), meter);
+        rejections = new Rejections(ids, InstantSource.system());
         admin = new AdminApis(all, listeners, autoCreated, clusterId);
     }
 
@@ -178,6 +161,10 @@ final class Apis {
         return metrics;
     }
 
+    Rejections rejections() {
+        return rejections;
+    }
+
     /// The handler for one connection.
     RequestHandler after(Arrival arrival) {
         return new RequestHandler() {
@@ -188,8 +175,9 @@ final class Apis {
 
             @Override
             public void responding(Request request, ApiMessage response) {
-                metrics.responded(
-                        request.api(), response, ErrorCodes.restrict(response, request.version()));
+                Set<Errors> failures = ErrorCodes.restrict(response, request.version());
+                metrics.responded(request.api(), response, failures);
+                rejections.note(request, response, failures);
             }
         };
     }
@@ -278,7 +266,7 @@ final class Apis {
     // Returns 0 if `response` was sent, and otherwise its size.
     private static int sendIfFree(
             Request request, ApiMessage response, MemoryPool.Share share, Connection connection) {
-        if (QUERIES.contains(request.api())) {
+        if (request.isQuery()) {
             int size = response.size(new ObjectSerializationCache(), request.version());
             if (size > Limits.FREE_BYTES && !share.tryGrow(size)) {
                 return size;
@@ -322,6 +310,7 @@ final class Apis {
             Request request, AbstractRequest body, Connection connection, Arrival arrival) {
         Caller caller = connection.caller();
         short version = request.version();
+        caller.meet(Place.REQUEST);
         return switch (body.data()) {
             case ApiVersionsRequestData _ -> withFeatures(served(arrival).response());
             case SaslHandshakeRequestData _, SaslAuthenticateRequestData _ ->

@@ -17,10 +17,8 @@ import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.grpc.Parts;
-import proglog.http.Handler;
-import proglog.kafka.faults.FaultRoute;
-import proglog.kafka.faults.FaultRules;
-import proglog.kafka.faults.FaultyRequests;
+import proglog.kafka.faults.FaultConfig;
+import proglog.kafka.faults.Faults;
 import proglog.kafka.groups.Coordinator;
 import proglog.kafka.groups.GroupRoom;
 import proglog.kafka.network.Arrival;
@@ -69,15 +67,16 @@ public final class KafkaPort implements AutoCloseable {
     private final Listeners listeners;
     private final Coordinator coordinator;
     private final Apis apis;
-    private final MetadataCache metadata;
-    private final FaultRules faults = new FaultRules();
+    private final Optional<Faults> faults;
     private final DevFetches fetches;
 
     /// @param security absent on `proglog dev`
+    /// @param faults present there
     /// @param usersFile absent if nobody can log in
     private record Setup(
             List<Listener> listeners,
             Optional<Security> security,
+            Optional<FaultConfig> faults,
             KafkaTls tls,
             Optional<Path> usersFile,
             int autoCreated,
@@ -85,7 +84,7 @@ public final class KafkaPort implements AutoCloseable {
 
     private KafkaPort(Setup setup, Topics topics, Meter meter, Parts parts) throws IOException {
         this.parts = parts;
-        this.metadata = topics.metadata();
+        MetadataCache metadata = topics.metadata();
         this.fetches = new DevFetches(metadata);
         this.security = setup.security();
         this.handshakes = security.map(files -> new Handshakes(setup.tls(), files.tls()));
@@ -97,6 +96,7 @@ public final class KafkaPort implements AutoCloseable {
                                 Logins.open(
                                         setup.usersFile().get(), topics.access(), meter, parts));
         this.coordinator = parts.add(Coordinator.start(topics), Coordinator::close);
+        this.faults = setup.faults().map(config -> new Faults(config, topics, coordinator));
         Sockets sockets = parts.add(new Sockets(), Sockets::close);
         this.listeners = sockets.bind(setup.listeners());
         this.apis =
@@ -139,6 +139,7 @@ public final class KafkaPort implements AutoCloseable {
                 new Setup(
                         config.listeners().stream().map(Listener::of).toList(),
                         Optional.of(security.with(topics.access().beside(security.rules()))),
+                        Optional.empty(),
                         config.tls(),
                         config.usersFile().filter(_ -> !hasNoAcl),
                         config.autoCreatedPartitions(),
@@ -150,6 +151,7 @@ public final class KafkaPort implements AutoCloseable {
     /// Serves the `topics` of a cluster of one node on all `listeners`, without an ACL.
     public static KafkaPort startForDev(
             List<DevListener> listeners,
+            FaultConfig faults,
             int autoCreated,
             Topics topics,
             Meter meter,
@@ -160,6 +162,7 @@ public final class KafkaPort implements AutoCloseable {
                 new Setup(
                         open,
                         Optional.empty(),
+                        Optional.of(faults),
                         KafkaTls.DEFAULT,
                         Optional.empty(),
                         autoCreated,
@@ -234,9 +237,7 @@ public final class KafkaPort implements AutoCloseable {
                                 listener,
                                 local.getAddress(),
                                 client.peer().getAddress()));
-        return security.isPresent()
-                ? handler
-                : new FaultyRequests(new DevRequests(handler, fetches), faults, metadata);
+        return faults.map(all -> all.before(new DevRequests(handler, fetches))).orElse(handler);
     }
 
     // Empty if a client of `protocol` cannot log in.
@@ -255,9 +256,14 @@ public final class KafkaPort implements AutoCloseable {
                 : ServedVersions.WITH_SASL;
     }
 
-    /// Serves the fault rules, at `/faults` and below. Only a port of [#startForDev] obeys them.
-    public Handler faults() {
-        return new FaultRoute(faults);
+    /// Only a port of [#startForDev] has faults.
+    public Optional<Faults> faults() {
+        return faults;
+    }
+
+    /// The requests that have got an error in the last minutes, the latest first.
+    public List<RejectedRequests> rejections() {
+        return apis.rejections().recent();
     }
 
     /// How many connected clients with `clientId` have fetched from that partition. Only a port of

@@ -14,7 +14,7 @@ public final class Fault {
         this.path = "/faults/" + id;
     }
 
-    /// How many requests the rule has chosen. After [#remove], this is the final count.
+    /// How many requests the rule has chosen. Once it is removed, this is the final count.
     public synchronized int hits() {
         return finalHits.orElseGet(() -> hits("GET"));
     }

@@ -26,13 +26,35 @@ interface HostCalls {
     /// A node that has bound its ports, and serves.
     ///
     /// @param ports those of Kafka's listeners
-    record Started(String kafka, List<Integer> ports, String console, List<String> warnings)
+    /// @param faults the value of `proglog.faults` that repeats the node's drawn faults
+    record Started(
+            String kafka, List<Integer> ports, String console, List<String> warnings, String faults)
             implements Serializable {}
+
+    /// A fault that has struck one of the nodes.
+    ///
+    /// @param number counts all those of the host
+    /// @param meaning for an application; empty for a test's own rule
+    record Struck(long number, String what, String meaning) implements Serializable {}
 
     /// Starts the node of `broker` on its data, after it has killed one that runs.
     ///
     /// @param ports of its former node; none at first
-    Started start(int broker, Map<String, String> settings, List<Integer> ports);
+    /// @param faults the value of `proglog.faults`
+    /// @param test the one that runs now, as for [#beginTest]
+    Started start(
+            int broker,
+            Map<String, String> settings,
+            List<Integer> ports,
+            String faults,
+            String test);
+
+    /// Begins the draws of all nodes again, with the numbers that their seed gives for `test`.
+    /// Returns the number of the next fault.
+    long beginTest(String test);
+
+    /// The faults from the number `first` on, as far as they are kept.
+    List<Struck> struck(long first);
 
     void kill(int broker);
 

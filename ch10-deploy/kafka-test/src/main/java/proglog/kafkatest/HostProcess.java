@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -59,6 +60,11 @@ final class HostProcess {
             current = start(jars.host(java, directory.path()));
         }
         return current;
+    }
+
+    /// The host, without starting one.
+    static synchronized Optional<HostProcess> ifRunning() {
+        return Optional.ofNullable(current).filter(HostProcess::isAlive);
     }
 
     private static HostProcess start(ProcessBuilder command) throws IOException {

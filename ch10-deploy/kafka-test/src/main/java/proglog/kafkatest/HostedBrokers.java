@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import proglog.cli.dev.HostedNode;
 import proglog.cli.dev.NodeHost;
@@ -14,13 +17,17 @@ import proglog.cli.dev.NodeHost;
 /// The brokers in the [Host], each with a directory that is named after its number. Thread-safe.
 final class HostedBrokers implements HostCalls {
 
+    private static final int KEPT_FAULTS = 1000;
+
     private final Path directory;
     private final NodeHost nodes;
+    private final Deque<Struck> struck = new ArrayDeque<>(); // its own lock
+    private long faults; // so far; guarded by `struck`
     private final Map<Integer, Broker> brokers = new ConcurrentHashMap<>();
 
     // Its lock orders the calls that start and stop its node.
     private static final class Broker {
-        private @Nullable HostedNode node;
+        private volatile @Nullable HostedNode node;
         private boolean isClosed;
 
         synchronized void kill() {
@@ -38,13 +45,39 @@ final class HostedBrokers implements HostCalls {
         }
     }
 
-    private HostedBrokers(Path directory, NodeHost nodes) {
+    private HostedBrokers(Path directory) {
         this.directory = directory;
-        this.nodes = nodes;
+        this.nodes = NodeHost.open(directory, TopicCreation.CLIENT_ID, this::keep);
     }
 
     static HostedBrokers open(Path directory) {
-        return new HostedBrokers(directory, NodeHost.open(directory));
+        return new HostedBrokers(directory);
+    }
+
+    private void keep(String what, String meaning) {
+        synchronized (struck) {
+            struck.addLast(new Struck(faults++, what, meaning));
+            if (struck.size() > KEPT_FAULTS) {
+                struck.removeFirst();
+            }
+        }
+    }
+
+    @Override
+    public long beginTest(String test) {
+        synchronized (struck) {
+            brokers.values().stream()
+                    .flatMap(broker -> Stream.ofNullable(broker.node))
+                    .forEach(node -> node.beginTest(test));
+            return faults;
+        }
+    }
+
+    @Override
+    public List<Struck> struck(long first) {
+        synchronized (struck) {
+            return struck.stream().filter(one -> one.number() >= first).toList();
+        }
     }
 
     private Broker broker(int number) {
@@ -56,7 +89,12 @@ final class HostedBrokers implements HostCalls {
     }
 
     @Override
-    public Started start(int number, Map<String, String> settings, List<Integer> ports) {
+    public Started start(
+            int number,
+            Map<String, String> settings,
+            List<Integer> ports,
+            String drawn,
+            String test) {
         Broker broker = broker(number);
         synchronized (broker) {
             if (broker.isClosed) {
@@ -65,14 +103,16 @@ final class HostedBrokers implements HostCalls {
             broker.kill();
             HostedNode node;
             try {
-                node = nodes.start(data(number), settings, ports);
+                node = nodes.start(data(number), settings, ports, drawn);
             } catch (IOException failure) {
                 throw new UncheckedIOException(
                         "it has not started: " + failure.getMessage(), failure);
             }
+            node.beginTest(test);
             broker.node = node;
             var unused = node.failure().thenAccept(HostedBrokers::crash);
-            return new Started(node.kafka(), node.ports(), node.console(), node.warnings());
+            return new Started(
+                    node.kafka(), node.ports(), node.console(), node.warnings(), node.faults());
         }
     }
 

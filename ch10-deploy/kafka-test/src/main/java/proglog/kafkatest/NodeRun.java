@@ -9,6 +9,8 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import proglog.kafkatest.HostCalls.Started;
 
 /// One run of a broker's node, from a start to a kill or a crash. Thread-safe.
@@ -17,7 +19,7 @@ final class NodeRun {
     private final HostProcess host;
     private final Started started;
     private volatile boolean isKilled;
-    private volatile boolean hasHadRules;
+    private final Queue<Fault> rules = new ConcurrentLinkedQueue<>();
 
     NodeRun(HostProcess host, Started started) {
         this.host = host;
@@ -59,13 +61,14 @@ final class NodeRun {
 
     /// Adds a fault `rule` in JSON.
     Fault add(String rule) {
-        hasHadRules = true;
-        return new Fault(this, Json.number(call("POST", "/faults", rule), "id"));
+        Fault fault = new Fault(this, Json.number(call("POST", "/faults", rule), "id"));
+        rules.add(fault);
+        return fault;
     }
 
     void removeFaults() {
-        if (hasHadRules) {
-            call("DELETE", "/faults", "");
+        for (Fault fault = rules.poll(); fault != null; fault = rules.poll()) {
+            fault.remove();
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// The requests that a fault rule chooses. One of the methods that return a [Fault] adds the rule.
-/// Those fail with an `IllegalArgumentException` if the rule could never apply. Immutable.
+/// Those fail with an `IllegalArgumentException` if no broker could act that way. Immutable.
 public final class Requests {
 
     private final TestBroker broker;
@@ -19,6 +19,16 @@ public final class Requests {
     /// Only the requests that name `topic`.
     public Requests topic(String topic) {
         return with("topic", Json.string(topic));
+    }
+
+    /// Only the requests that name this `partition` of the [#topic].
+    public Requests partition(int partition) {
+        return with("partition", String.valueOf(partition));
+    }
+
+    /// Only the requests that name the consumer group `group`.
+    public Requests group(String group) {
+        return with("group", Json.string(group));
     }
 
     /// Only the requests of the clients with this `client.id`.
@@ -36,8 +46,8 @@ public final class Requests {
         return with("times", Json.string("always"));
     }
 
-    /// The broker responds with one of Kafka's errors, such as `NOT_ENOUGH_REPLICAS`, and does not
-    /// act.
+    /// The request fails with one of Kafka's errors, such as `NOT_ENOUGH_REPLICAS`, as it would on
+    /// a broker that has this problem.
     public Fault respondWith(String error) {
         return with("error", Json.string(error)).add("error");
     }

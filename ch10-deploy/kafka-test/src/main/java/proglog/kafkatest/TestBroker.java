@@ -9,13 +9,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import proglog.kafkatest.HostCalls.Started;
 
 /// A broker for tests: a node of `proglog dev`, on free ports of this machine. All brokers of this
 /// JVM run in one child process, which ends with this JVM, even if that is killed, and then deletes
 /// their files. Thread-safe.
 ///
 /// If the child has crashed, each call that needs it fails with the end of its server log. No fault
-/// rule applies to the methods that create, send, read and wait.
+/// strikes the methods that create, send, read and wait.
 public final class TestBroker implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -72,7 +73,11 @@ public final class TestBroker implements AutoCloseable {
     private static NodeRun start(
             HostProcess host, int number, Map<String, String> settings, List<Integer> ports) {
         try {
-            return new NodeRun(host, host.brokers().start(number, settings, ports));
+            FaultSwitch faults = FaultSwitch.OF_THIS_JVM;
+            Started started =
+                    host.brokers().start(number, settings, ports, faults.value(), faults.test());
+            faults.announce(started.faults());
+            return new NodeRun(host, started);
         } catch (IllegalArgumentException rejected) {
             throw new IllegalStateException(
                     "the test broker has not started: " + rejected.getMessage(), rejected);

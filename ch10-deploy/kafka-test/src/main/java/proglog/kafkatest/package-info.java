@@ -9,7 +9,8 @@
 /// **In the tests' JVM.** [Waits] waits for records and groups, and [Requests] adds a [Fault].
 /// [WithTestBroker] starts a broker by [SpringBroker] under Spring, and otherwise by
 /// [BrokerExtension]. [HostProcess] starts the child with a Java of [Jdks], on the [NodeJars],
-/// which are resources of the kit, and in a [NodeDirectory].
+/// which are resources of the kit, and in a [NodeDirectory]. Under the [FaultSwitch], the brokers
+/// draw faults by themselves, and [FaultReports] says which have struck a test that fails.
 ///
 /// **In the child.** [Host] and [HostedBrokers] serve the calls of [HostCalls]. [TopicRecords] and
 /// [GroupProgress] use Kafka's own clients, of [HostClients]. Only these five classes use the

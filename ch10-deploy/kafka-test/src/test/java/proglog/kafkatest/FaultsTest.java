@@ -9,11 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.OffsetMetadataTooLarge;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("seconds")
 @WithTestBroker(topics = {"left", "right"})
 final class FaultsTest {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final TestBroker broker;
     private final Clients clients;
@@ -50,6 +58,169 @@ final class FaultsTest {
 
         assertThat(fault.hits()).isOne();
         assertThat(clients.values(topic)).hasSize(copies);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOT_ENOUGH_REPLICAS_AFTER_APPEND", "REQUEST_TIMED_OUT"})
+    void anErrorAfterTheAppendLeavesTheRecordStored(String error) throws Exception {
+        broker.on("Produce").topic(error).respondWith(error);
+
+        clients.send(error, "pen", Map.of("enable.idempotence", false));
+
+        assertThat(clients.values(error)).containsExactly("pen", "pen");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOT_ENOUGH_REPLICAS", "UNKNOWN_TOPIC_OR_PARTITION", "CORRUPT_MESSAGE"})
+    void noLaterBatchOvertakesAProducersFirstOne(String error) {
+        String topic = "first-" + error;
+        Fault fault = broker.on("Produce").topic(topic).respondWith(error);
+        List<String> values = IntStream.range(0, 6).mapToObj(String::valueOf).toList();
+
+        try (var producer = clients.producer(Map.of("batch.size", 0))) {
+            values.forEach(value -> producer.send(Clients.record(topic, value)).isDone());
+        }
+
+        assertThat(fault.hits()).isOne();
+        assertThat(clients.values(topic)).isEqualTo(values);
+    }
+
+    @Test
+    void anErrorForOnePartitionSparesTheOthers() throws Exception {
+        broker.on("Produce").topic("left").partition(1).respondWith("INVALID_RECORD");
+
+        try (var producer = clients.producer(Map.of("linger.ms", 60_000))) {
+            var first = producer.send(new ProducerRecord<>("left", 0, "", "stored"));
+            var second = producer.send(new ProducerRecord<>("left", 1, "", "rejected"));
+            producer.flush();
+
+            assertThat(first.get().hasOffset()).isTrue();
+            assertThatThrownBy(second::get).hasCauseInstanceOf(InvalidRecordException.class);
+        }
+    }
+
+    @Test
+    void anErrorForOneGroupSparesTheOthers() {
+        broker.on("OffsetFetch").group("denied").always().respondWith("GROUP_AUTHORIZATION_FAILED");
+        var all = new ListConsumerGroupOffsetsSpec();
+
+        try (var admin = clients.admin()) {
+            var offsets = admin.listConsumerGroupOffsets(Map.of("denied", all, "allowed", all));
+
+            assertThatThrownBy(offsets.partitionsToOffsetAndMetadata("denied")::get)
+                    .hasCauseInstanceOf(GroupAuthorizationException.class);
+            assertThat(offsets.partitionsToOffsetAndMetadata("allowed")).succeedsWithin(PATIENCE);
+        }
+    }
+
+    @Test
+    void anErrorForATopicLeavesItsGroupTheOtherOffsets() throws Exception {
+        TopicPartition left = new TopicPartition("left", 0);
+        TopicPartition right = new TopicPartition("right", 0);
+        broker.on("OffsetFetch").topic("left").always().respondWith("TOPIC_AUTHORIZATION_FAILED");
+
+        try (var admin = clients.admin();
+                var consumer = clients.consumer("left")) {
+            admin.alterConsumerGroupOffsets("left", Map.of(right, new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
+            var both = new ListConsumerGroupOffsetsSpec().topicPartitions(List.of(left, right));
+
+            assertThatThrownBy(() -> consumer.committed(Set.of(left)))
+                    .isInstanceOf(TopicAuthorizationException.class);
+            assertThat(
+                            admin.listConsumerGroupOffsets(Map.of("left", both))
+                                    .partitionsToOffsetAndMetadata("left")
+                                    .get())
+                    .containsOnlyKeys(right);
+        }
+    }
+
+    // With the old member still in it, the group would wait for the session's 45 seconds.
+    @ParameterizedTest
+    @CsvSource({"classic", "consumer"})
+    void aMemberThatIsToldThatItIsUnknownIsRemoved(String protocol) throws Exception {
+        String name = "unknown-" + protocol;
+        broker.send(name, "key", "pen");
+        var application = new JavaApplication(broker.bootstrapServers(), name);
+
+        try (var consumer = application.consumer(name, protocol, Map.of());
+                var admin = clients.admin()) {
+            consumer.subscribe(List.of(name));
+            Clients.await(() -> !consumer.poll(Duration.ofMillis(10)).isEmpty());
+            broker.on("OffsetCommit").group(name).respondWith("UNKNOWN_MEMBER_ID");
+            broker.on("ConsumerGroupHeartbeat").group(name).always().disconnect();
+
+            assertThatThrownBy(consumer::commitSync).isInstanceOf(CommitFailedException.class);
+            var groups = admin.describeConsumerGroups(List.of(name)).all().get();
+            assertThat(groups.values()).flatMap(group -> group.members()).isEmpty();
+            broker.removeFaults();
+            Clients.await(() -> !consumer.poll(Duration.ofMillis(10)).isEmpty());
+        }
+    }
+
+    @Test
+    void anErrorOfTheOtherGroupProtocolChoosesNoRequest() {
+        broker.send("epochs", "key", "pen");
+        var application = new JavaApplication(broker.bootstrapServers(), "epochs");
+        Fault fault = broker.on("OffsetCommit").respondWith("REBALANCE_IN_PROGRESS");
+
+        try (var consumer = application.consumer("epochs", "consumer", Map.of())) {
+            consumer.subscribe(List.of("epochs"));
+            Clients.await(() -> !consumer.poll(Duration.ofMillis(10)).isEmpty());
+            consumer.commitSync();
+        }
+
+        assertThat(fault.hits()).isZero();
+    }
+
+    @Test
+    void theTransactionOfAProducerThatIsToldThatItIsFencedIsAborted() {
+        broker.on("EndTxn").respondWith("PRODUCER_FENCED");
+
+        try (var producer = clients.producer(Map.of("transactional.id", "fenced"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(Clients.record("fenced", "aborted")).isDone();
+            assertThatThrownBy(producer::commitTransaction)
+                    .isInstanceOf(ProducerFencedException.class);
+        }
+        broker.send("fenced", List.of(TestRecord.of("key", "behind it").inPartition(0)));
+
+        assertThat(broker.awaitRecords("fenced", 1))
+                .map(TestRecord::value)
+                .containsExactly("behind it");
+    }
+
+    @Test
+    void noRuleTouchesTheKitsOwnCalls() {
+        Fault fault = broker.onAny().always().disconnect();
+
+        broker.createTopic("own", 1);
+        broker.send("own", "key", "pen");
+
+        assertThat(broker.records("own")).hasSize(1);
+        assertThat(fault.hits()).isZero();
+    }
+
+    @Test
+    void aRuleThatHasEndedCanBeRemovedAndKeepsItsHits() throws Exception {
+        Fault fault = broker.on("Produce").disconnect();
+        clients.send("ended", "pen", Map.of());
+
+        broker.removeFaults();
+        fault.remove();
+
+        assertThat(fault.hits()).isOne();
+    }
+
+    @Test
+    void anErrorForMetadataWithoutATopicReachesTheProducer() {
+        broker.on("Metadata").always().respondWith("TOPIC_AUTHORIZATION_FAILED");
+
+        assertThatThrownBy(() -> clients.send("never", "pen", Map.of()))
+                .hasCauseInstanceOf(TopicAuthorizationException.class);
+        assertThatIllegalArgumentException().isThrownBy(() -> broker.records("never"));
     }
 
     @Test
@@ -84,8 +255,8 @@ final class FaultsTest {
             assertThatThrownBy(left::get).hasCauseInstanceOf(PolicyViolationException.class);
             assertThat(right.get().hasOffset()).isTrue();
             assertThat(clients.values("left")).doesNotContain("rejected");
-            assertThat(created.get("bad")).failsWithin(Duration.ofMinutes(1));
-            assertThat(created.get("good")).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(created.get("bad")).failsWithin(PATIENCE);
+            assertThat(created.get("good")).succeedsWithin(PATIENCE);
             assertThat(admin.listTopics().names().get()).contains("good").doesNotContain("bad");
         }
     }
@@ -172,7 +343,32 @@ final class FaultsTest {
                         "takes all those requests",
                                 () -> broker.on("Fetch").topic("left").loseResponse());
 
-        wrong.forEach((reason, rule) ->
+        assertRejected(wrong);
+    }
+
+    @Test
+    void aRuleByWhichNoBrokerCouldActIsRejected() {
+        Requests left = broker.on("Produce").topic("left");
+        assertRejected(
+                Map.of(
+                        "no broker responds to Produce with NOT_COORDINATOR, only with",
+                        () -> left.respondWith("NOT_COORDINATOR"),
+                        "no broker responds to JoinGroup with TOPIC_AUTHORIZATION_FAILED",
+                        () -> broker.on("JoinGroup").respondWith("TOPIC_AUTHORIZATION_FAILED"),
+                        "concerns a whole topic",
+                        () -> left.partition(0).respondWith("TOPIC_AUTHORIZATION_FAILED"),
+                        "a partition needs its topic",
+                        () -> broker.on("Produce").partition(0).disconnect(),
+                        "from 0 on",
+                        () -> left.partition(-1).disconnect(),
+                        "no list of partitions",
+                        () -> broker.on("Metadata").topic("left").partition(0).disconnect(),
+                        "a Fetch request has no group",
+                        () -> broker.on("Fetch").group("billing").disconnect()));
+    }
+
+    private static void assertRejected(Map<String, Runnable> rules) {
+        rules.forEach((reason, rule) ->
                 assertThatIllegalArgumentException()
                         .isThrownBy(rule::run)
                         .withMessageContaining(reason));

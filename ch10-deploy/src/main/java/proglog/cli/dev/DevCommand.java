@@ -29,6 +29,8 @@ import proglog.cli.node.LocalNode;
 import proglog.cli.node.NodeSearch;
 import proglog.cli.terminal.CommandContext;
 import proglog.grpc.Parts;
+import proglog.kafka.faults.DrawPlan;
+import proglog.kafka.faults.FaultConfig;
 import proglog.security.MutualTls;
 import proglog.storage.UnsyncedDirectory;
 
@@ -57,6 +59,7 @@ import proglog.storage.UnsyncedDirectory;
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./proglog dev",
+            "  ./proglog dev --faults",
             "  ./proglog dev --port 19092 --data-dir dev-data",
             "  docker run -p 127.0.0.1:9092:9092 proglog:0.1.0-SNAPSHOT dev"
         })
@@ -107,6 +110,18 @@ public final class DevCommand implements Callable<Integer> {
                     "The port for Proglog's commands and clients; the console's port is 3 higher."
                             + " Default: PROGLOG_PORT or 8400, and a free port if that is taken.")
     private Optional<Integer> rpcPort = Optional.empty();
+
+    @Option(
+            names = "--faults",
+            arity = "0..1",
+            fallbackValue = "all",
+            paramLabel = "<faults>",
+            description =
+                    "Strike the clients with faults that a correct application survives: all, or"
+                        + " some of redelivery,lost-ack,rebalance,disconnect. Add ,seed=<number> to"
+                        + " repeat a run, and ,spare=<client id or group> to leave one alone."
+                        + " Default: PROGLOG_FAULTS, or none.")
+    private Optional<String> faults = Optional.empty();
 
     @Option(names = "--starter-script", hidden = true)
     private Optional<Path> script = Optional.empty();
@@ -189,6 +204,8 @@ public final class DevCommand implements Callable<Integer> {
         int rpc = rpcPort.orElse(port.equals(Optional.of(0)) ? 0 : usual);
         DevVariables variables = variables();
         variables.requireInEffect(kafka, addresses.bind().getHostAddress(), rpc);
+        Optional<DrawPlan> drawn = drawPlan();
+        var strikes = new StrikeLines(spec.commandLine().getErr());
         DevPlan plan =
                 new DevPlan(
                         flags,
@@ -196,6 +213,7 @@ public final class DevCommand implements Callable<Integer> {
                         given.clusterId().orElse(DevPlan.CLUSTER_ID),
                         addresses,
                         listeners,
+                        new FaultConfig(drawn, _ -> false, strikes),
                         checked("--rpc-port", rpc, DevPlan.ADMIN_OFFSET),
                         // A cluster of `up` may have the usual ports, or another `dev`.
                         rpcPort.isEmpty() && !variables.namesAPort());
@@ -210,8 +228,13 @@ public final class DevCommand implements Callable<Integer> {
                         making -> making.handle((_, _) -> true).join());
         DevPlan.Running running = plan.start(directory, peer, parts);
         int bound = running.rpcPort();
-        describe(addresses, running.listeners(), bound, bound == usual, kafka);
+        describe(addresses, running.listeners(), bound, bound == usual, kafka, drawn);
         return running.node().failure();
+    }
+
+    private Optional<DrawPlan> drawPlan() {
+        return faults.or(() -> context.variable("PROGLOG_FAULTS"))
+                .flatMap(text -> DrawPlan.parse(text, DrawPlan.anySeed()));
     }
 
     private Path openDirectory(Parts parts) throws IOException {
@@ -264,7 +287,8 @@ public final class DevCommand implements Callable<Integer> {
             List<Listener> listeners,
             int rpc,
             boolean isUsual,
-            DevSettings kafka)
+            DevSettings kafka,
+            Optional<DrawPlan> drawn)
             throws IOException {
         PrintWriter err = spec.commandLine().getErr();
         if (!addresses.bind().isLoopbackAddress()) {
@@ -296,6 +320,7 @@ public final class DevCommand implements Callable<Integer> {
         out.println("console   http://" + addresses.local(rpc + DevPlan.ADMIN_OFFSET));
         out.println("commands  " + (isDefault ? "" : "need --addr ") + addresses.local(rpc));
         out.println("data      " + data.map(Path::toString).orElse("is deleted at the end"));
+        drawn.ifPresent(plan -> out.println("faults    --faults=" + plan.text() + " repeats them"));
         // KafkaContainer waits for these words of Kafka's.
         script.ifPresent(_ -> out.println("Transitioning from RECOVERY to RUNNING"));
         out.println("the node is ready; Ctrl-C stops it");

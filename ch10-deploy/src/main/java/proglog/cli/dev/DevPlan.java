@@ -20,6 +20,7 @@ import proglog.cli.dev.DevSettings.Listener;
 import proglog.cli.node.LocalNode;
 import proglog.grpc.Parts;
 import proglog.kafka.DevListener;
+import proglog.kafka.faults.FaultConfig;
 import proglog.security.MutualTls;
 
 /// The settings and the ports with which a development node is to start. The port 0 stands for a
@@ -36,6 +37,7 @@ record DevPlan(
         String clusterId,
         DevAddresses addresses,
         List<Listener> listeners,
+        FaultConfig faults,
         int rpcPort,
         boolean mayMove) {
 
@@ -111,7 +113,9 @@ record DevPlan(
 
         Configuration settings = Configuration.withoutFile(all, variables);
         return new Running(
-                DevNode.start(settings, peer, sockets(bound), clusterId, parts), bound, rpc);
+                DevNode.start(settings, peer, sockets(bound), faults, clusterId, parts),
+                bound,
+                rpc);
     }
 
     private List<DevListener> sockets(List<Listener> all) throws IOException {

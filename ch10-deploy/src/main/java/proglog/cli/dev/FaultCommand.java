@@ -80,7 +80,15 @@ public final class FaultCommand {
         public final Integer call() throws IOException {
             JsonNode rules = rules();
             Table table =
-                    new Table("id", "request", "topic", "client id", "action", "times", "hits");
+                    new Table(
+                            "id",
+                            "request",
+                            "topic",
+                            "group",
+                            "client id",
+                            "action",
+                            "times",
+                            "hits");
             (rules.isArray() ? rules.valueStream() : Stream.of(rules))
                     .map(OfRules::row)
                     .forEach(table::add);
@@ -97,7 +105,9 @@ public final class FaultCommand {
             return List.of(
                     rule.path("id").asString(),
                     rule.path("request").asString("any"),
-                    rule.path("topic").asString("any"),
+                    rule.path("topic").asString("any")
+                            + (rule.has("partition") ? "-" + rule.get("partition") : ""),
+                    rule.path("group").asString("any"),
                     rule.path("clientId").asString("any"),
                     (rule.path("action").asString() + " " + detail).strip(),
                     rule.path("times").asString(),
@@ -175,6 +185,18 @@ public final class FaultCommand {
         private Optional<String> topic = Optional.empty();
 
         @Option(
+                names = {"-p", "--partition"},
+                paramLabel = "<n>",
+                description = "Only requests that name this partition of the topic.")
+        private Optional<Integer> partition = Optional.empty();
+
+        @Option(
+                names = {"-g", "--group"},
+                paramLabel = "<name>",
+                description = "Only requests that name this consumer group.")
+        private Optional<String> group = Optional.empty();
+
+        @Option(
                 names = "--client-id",
                 paramLabel = "<id>",
                 description = "Only requests with this client.id.")
@@ -189,7 +211,7 @@ public final class FaultCommand {
             @Option(
                     names = "--error",
                     paramLabel = "<name>",
-                    description = "Respond with this error of Kafka's, and do not act.")
+                    description = "Fail with this error of Kafka's, as a broker would.")
             private Optional<String> error = Optional.empty();
 
             @Option(
@@ -227,6 +249,8 @@ public final class FaultCommand {
             ObjectNode rule = JsonMapper.shared().createObjectNode();
             request.ifPresent(name -> rule.put("request", name));
             topic.ifPresent(name -> rule.put("topic", name));
+            partition.ifPresent(index -> rule.put("partition", index));
+            group.ifPresent(name -> rule.put("group", name));
             clientId.ifPresent(id -> rule.put("clientId", id));
             var _ = times.isEndless ? rule.put("times", "always") : rule.put("times", times.count);
             if (action.disconnects || action.losesResponse) {

@@ -1,9 +1,11 @@
 package proglog.cli.dev;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import proglog.cli.dev.DevSettings.Listener;
 import proglog.grpc.Parts;
+import proglog.kafka.faults.DrawPlan;
 
 /// A development node that runs in a [NodeHost]. Thread-safe, except [#close].
 public final class HostedNode implements AutoCloseable {
@@ -11,13 +13,19 @@ public final class HostedNode implements AutoCloseable {
     private final DevPlan.Running running;
     private final DevAddresses addresses;
     private final List<String> warnings;
+    private final Optional<DrawPlan> drawn;
     private final Parts parts;
 
     HostedNode(
-            DevPlan.Running running, DevAddresses addresses, List<String> warnings, Parts parts) {
+            DevPlan.Running running,
+            DevAddresses addresses,
+            List<String> warnings,
+            Optional<DrawPlan> drawn,
+            Parts parts) {
         this.running = running;
         this.addresses = addresses;
         this.warnings = warnings;
+        this.drawn = drawn;
         this.parts = parts;
     }
 
@@ -39,6 +47,16 @@ public final class HostedNode implements AutoCloseable {
     /// What is probably a mistake in the node's settings.
     public List<String> warnings() {
         return warnings;
+    }
+
+    /// The text that repeats the node's drawn faults; `none` without those.
+    public String faults() {
+        return drawn.map(DrawPlan::text).orElse("none");
+    }
+
+    /// Begins the draws again, with the numbers that the seed gives for `test`.
+    public void beginTest(String test) {
+        running.node().kafka().faults().orElseThrow().beginTest(test);
     }
 
     /// Completes with the reason when the node is out of service.

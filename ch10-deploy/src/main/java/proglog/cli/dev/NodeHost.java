@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import proglog.cli.dev.DevSettings.Listener;
 import proglog.grpc.Parts;
+import proglog.kafka.faults.DrawPlan;
+import proglog.kafka.faults.FaultConfig;
 import proglog.security.MutualTls;
 import proglog.storage.UnsyncedDirectory;
 
@@ -21,17 +24,32 @@ import proglog.storage.UnsyncedDirectory;
 public final class NodeHost {
 
     private final CompletableFuture<MutualTls> peer;
+    private final String ownClients;
+    private final BiConsumer<String, String> strikes;
+    private final long seed = DrawPlan.anySeed();
 
-    private NodeHost(CompletableFuture<MutualTls> peer) {
+    private NodeHost(
+            CompletableFuture<MutualTls> peer,
+            String ownClients,
+            BiConsumer<String, String> strikes) {
         this.peer = peer;
+        this.ownClients = ownClients;
+        this.strikes = strikes;
     }
 
     /// Makes this process a host. Nothing in `directory` is synced from now on.
-    public static NodeHost open(Path directory) {
+    ///
+    /// @param ownClients the beginning of the client ids that no fault touches
+    /// @param strikes gets each fault that strikes a node, and what that means
+    public static NodeHost open(
+            Path directory, String ownClients, BiConsumer<String, String> strikes) {
         System.setProperty("PROGLOG_LOG_LEVEL", "WARN");
         var _ = UnsyncedDirectory.open(directory);
         var host =
-                new NodeHost(CompletableFuture.supplyAsync(new DevCertificates(directory)::make));
+                new NodeHost(
+                        CompletableFuture.supplyAsync(new DevCertificates(directory)::make),
+                        ownClients,
+                        strikes);
         DevCommand.logAllFailures();
         return host;
     }
@@ -40,8 +58,10 @@ public final class NodeHost {
     ///
     /// @param settings by Kafka's names, or as the variables of its images
     /// @param ports the [HostedNode#ports] of the former node on `data`; none for a new one
+    /// @param faults like `dev --faults`; without a seed, all nodes of this host have the same one
     /// @throws IllegalArgumentException if a setting is rejected
-    public HostedNode start(Path data, Map<String, String> settings, List<Integer> ports)
+    public HostedNode start(
+            Path data, Map<String, String> settings, List<Integer> ports, String faults)
             throws IOException {
         Map<Boolean, Map<String, String>> byForm =
                 settings.entrySet().stream()
@@ -60,6 +80,7 @@ public final class NodeHost {
                             + " closed; remove them, or run proglog dev --data-dir");
         }
         DevAddresses addresses = DevAddresses.of("localhost", false);
+        Optional<DrawPlan> drawn = DrawPlan.parse(faults, seed);
         DevPlan plan =
                 new DevPlan(
                         kafka.flags(),
@@ -67,6 +88,10 @@ public final class NodeHost {
                         variables.clusterId().orElse(DevPlan.CLUSTER_ID),
                         addresses,
                         listeners(kafka, ports),
+                        new FaultConfig(
+                                drawn,
+                                clientId -> clientId.startsWith(ownClients),
+                                strike -> strikes.accept(strike.what(), strike.meaning())),
                         0,
                         true);
         plan.requireFree("listeners");
@@ -74,7 +99,7 @@ public final class NodeHost {
         Parts parts = new Parts();
         try {
             var running = plan.start(Files.createDirectories(data), peer, parts);
-            return new HostedNode(running, addresses, kafka.warnings(), parts);
+            return new HostedNode(running, addresses, kafka.warnings(), drawn, parts);
         } catch (IOException | RuntimeException failure) {
             parts.close();
             throw failure;

@@ -44,8 +44,10 @@ final class FaultCommandTest {
             var _ = dev.start(parts);
 
             assertThat(fault("add Metadata --client-id mine --delay 1ms --always").printed())
-                    .containsPattern("1 +Metadata +any +mine +delay 1 ms +always +0");
+                    .containsPattern("1 +Metadata +any +any +mine +delay 1 ms +always +0");
             assertThat(fault("add DescribeCluster --disconnect").exitCode()).isZero();
+            assertThat(fault("add OffsetCommit -t orders -p 2 -g billing --disconnect").printed())
+                    .containsPattern("3 +OffsetCommit +orders-2 +billing +any +disconnect");
             assertThat(fault("add Heartbeat -t orders --lose-response").printed())
                     .contains("no list of topics");
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", "localhost:" + port))) {
@@ -53,7 +55,7 @@ final class FaultCommandTest {
             }
 
             assertThat(fault("remove 2").printed())
-                    .containsPattern("2 +DescribeCluster +any +any +disconnect +1 +1");
+                    .containsPattern("2 +DescribeCluster +any +any +any +disconnect +1 +1");
             assertThat(fault("remove 2").printed()).contains("no such rule");
             assertThat(fault("list").printed())
                     .contains("Metadata")

@@ -170,6 +170,7 @@ record Layers(String root) {
                                 "transactions.(Committed|PartitionTransactions)"),
                         offers(
                                 "kafka",
+                                "faults.(DrawPlan|FaultConfig|Faults|LiveFault|Strike)",
                                 "network.(KafkaListener|KafkaTls|ListenerAddress|UsersFile)"),
                         offers(
                                 "consensus.jraft",

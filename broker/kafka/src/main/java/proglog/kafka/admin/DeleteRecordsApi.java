@@ -39,6 +39,7 @@ record DeleteRecordsApi(MetadataCache metadata, LocalReplicas replicas) {
                 parts.add(
                         () -> {
                             caller.require(Need.DELETE_RECORDS, topic.name());
+                            caller.meet(topic.name(), wanted.partitionIndex());
                             Partition partition =
                                     KafkaErrors.led(
                                             metadata,

@@ -42,6 +42,7 @@ record ProducersApi(MetadataCache metadata, LocalReplicas replicas) {
                 ApiError error =
                         KafkaErrors.ofPartition(() -> {
                             caller.require(Need.CONSUME, topic.getKey());
+                            caller.meet(topic.getKey(), index);
                             Partition partition = replica(topic.getKey(), index);
                             result.setActiveProducers(producers(partition, deadline));
                         });

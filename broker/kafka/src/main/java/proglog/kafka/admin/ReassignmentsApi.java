@@ -73,6 +73,7 @@ record ReassignmentsApi(MetadataCache metadata, LocalReplicas replicas, ClusterA
 
     private PartitionEntry managed(String topic, int index, Caller caller) {
         caller.require(Need.MOVE_TOPIC, topic);
+        caller.meet(topic, index);
         return metadata.partition(topic, index)
                 .orElseThrow(Errors.UNKNOWN_TOPIC_OR_PARTITION::exception);
     }

@@ -61,6 +61,7 @@ record ReplicasApi(MetadataCache metadata, ClusterAdmin admin) {
                 ApiError error =
                         KafkaErrors.ofTopic(() -> {
                             caller.require(Need.MOVE_TOPIC, topic.getKey());
+                            caller.meet(topic.getKey(), index);
                             needed.add(
                                     new Election(
                                             electable(topic.getKey(), index, isUnclean), result));

@@ -22,29 +22,38 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Serves `/faults` and `/faults/<id>`, as `docs/reference/faults.md` says. Thread-safe.
-public record FaultRoute(FaultRules rules) implements Handler {
+record FaultRoute(FaultRules rules) implements Handler {
 
     private static final List<String> FIELDS =
-            List.of("action", "request", "topic", "clientId", "times", "error", "delayMs");
+            List.of(
+                    "action",
+                    "request",
+                    "topic",
+                    "partition",
+                    "group",
+                    "clientId",
+                    "times",
+                    "error",
+                    "delayMs");
 
     @Override
     public Response handle(proglog.http.Request request) {
         if (!request.header("origin").isEmpty()) {
             return Response.error(403, "a web page may not use this path");
         }
+        if (!request.query().isEmpty()) {
+            return Response.error(
+                    400, "this path takes no parameters; one rule is at /faults/<id>");
+        }
         String id = request.path().replaceFirst("^/faults/?", "");
         try {
             if (request.method().equals("POST") && id.isEmpty()) {
-                return respond(
-                        201,
-                        show(
-                                rules.add(
-                                        read(
-                                                JsonMapper.shared()
-                                                        .readTree(request.body().toUtf8())))));
+                JsonNode rule = JsonMapper.shared().readTree(request.body().toByteArray());
+                return respond(201, show(rules.add(read(rule))));
             }
-        } catch (JacksonException _) {
-            return Response.error(400, "the body is no JSON");
+        } catch (JacksonException wrong) {
+            return Response.error(
+                    400, "the body is no JSON in UTF-8: " + wrong.getOriginalMessage());
         } catch (IllegalArgumentException wrong) {
             return Response.error(400, String.valueOf(wrong.getMessage()));
         }
@@ -79,9 +88,14 @@ public record FaultRoute(FaultRules rules) implements Handler {
         JsonNode times = rule.path("times");
         boolean isEndless = times.isString() && times.asString().equals("always");
         return new FaultRule(
-                text(rule, "request").map(FaultRoute::request),
-                text(rule, "topic"),
-                text(rule, "clientId"),
+                new Choice(
+                        text(rule, "request").map(FaultRoute::request),
+                        text(rule, "topic"),
+                        rule.hasNonNull("partition")
+                                ? OptionalInt.of(number(rule, "partition"))
+                                : OptionalInt.empty(),
+                        text(rule, "group"),
+                        text(rule, "clientId")),
                 isEndless
                         ? OptionalInt.empty()
                         : OptionalInt.of(times.isMissingNode() ? 1 : number(rule, "times")),
@@ -178,9 +192,12 @@ public record FaultRoute(FaultRules rules) implements Handler {
         rule.times()
                 .ifPresentOrElse(
                         times -> shown.put("times", times), () -> shown.put("times", "always"));
-        rule.request().ifPresent(api -> shown.put("request", api.name));
-        rule.topic().ifPresent(topic -> shown.put("topic", topic));
-        rule.clientId().ifPresent(client -> shown.put("clientId", client));
+        Choice choice = rule.choice();
+        choice.request().ifPresent(api -> shown.put("request", api.name));
+        choice.topic().ifPresent(topic -> shown.put("topic", topic));
+        choice.partition().ifPresent(partition -> shown.put("partition", partition));
+        choice.group().ifPresent(group -> shown.put("group", group));
+        choice.clientId().ifPresent(client -> shown.put("clientId", client));
         return switch (rule.effect()) {
             case FaultRule.Reject(var error) ->
                     shown.put("action", "error").put("error", error.name());

@@ -98,6 +98,7 @@ public record FetchApi(
             }
             RequestedTopic topic = entry.resolve(ids);
             connection.caller().require(Need.CONSUME, topic.name());
+            connection.caller().meet(topic.name(), requested.partition());
             found = Optional.of(ids.partition(topic, requested.partition()));
             Partition led = KafkaErrors.led(replicas, found.get());
             partition = Optional.of(OffsetsApi.requireEpoch(led, requested.currentLeaderEpoch()));
@@ -173,6 +174,9 @@ public record FetchApi(
             connection.respond(
                     request, response, request.version(), connection.client().share(budget));
             return;
+        }
+        if (connection.caller().injected().isPresent()) { // it may concern an idle partition
+            session.makeAllDue();
         }
         try (FetchMemory memory = new FetchMemory(BlockPool.SHARED)) {
             respond(request, data, session, connection, arrival, memory);

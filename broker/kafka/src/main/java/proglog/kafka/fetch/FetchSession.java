@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -115,7 +116,7 @@ final class FetchSession implements AutoCloseable {
         }
         if (review.hasPassed()) {
             review = Deadline.after(REVIEW);
-            partitions.values().forEach(SessionPartition::makeDue);
+            makeAllDue();
         }
         epoch = FetchMetadata.nextEpoch(epoch);
         return !isClosed && reserve();
@@ -128,6 +129,24 @@ final class FetchSession implements AutoCloseable {
         }
         reserved += more;
         return true;
+    }
+
+    synchronized void makeAllDue() {
+        partitions.values().forEach(SessionPartition::makeDue);
+    }
+
+    /// The partitions of this session, as a request would name them.
+    synchronized List<FetchTopic> topics() {
+        return partitions.keySet().stream()
+                .map(key ->
+                        new FetchTopic()
+                                .setTopic(key.topic().name())
+                                .setTopicId(key.topic().id().orElse(Uuid.ZERO_UUID))
+                                .setPartitions(
+                                        List.of(
+                                                new FetchPartition()
+                                                        .setPartition(key.partition()))))
+                .toList();
     }
 
     /// Takes the partitions that have become due since the last call.

@@ -2,6 +2,7 @@ package proglog.kafka.fetch;
 
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -9,6 +10,7 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
 import proglog.kafka.network.Connection;
+import proglog.kafka.protocol.InjectedError.Place;
 import proglog.kafka.protocol.RequestedTopic;
 import proglog.topics.catalogue.Holder;
 import proglog.topics.catalogue.Holdings;
@@ -53,19 +55,32 @@ public final class FetchSessions {
     }
 
     /// Whether `request` names all its partitions, and gets a result for each.
-    static boolean isFull(FetchRequestData request) {
+    public static boolean isFull(FetchRequestData request) {
         return request.sessionEpoch() == FetchMetadata.INITIAL_EPOCH
                 || request.sessionEpoch() == FetchMetadata.FINAL_EPOCH;
+    }
+
+    /// The partitions that the session of `request` has so far, which the request need not name.
+    public static List<FetchRequestData.FetchTopic> implied(
+            FetchRequestData request, Channel channel) {
+        return named(request, channel)
+                .filter(_ -> !isFull(request))
+                .map(FetchSession::topics)
+                .orElse(List.of());
+    }
+
+    private static Optional<FetchSession> named(FetchRequestData request, Channel channel) {
+        return Optional.ofNullable(channel.attr(KEPT).get())
+                .filter(kept -> kept.id() == request.sessionId() && !kept.isClosed());
     }
 
     /// The session that `request` begins or continues, which the caller closes unless it is kept.
     /// Throws Kafka's error for a request that does not continue the connection's session.
     FetchSession of(FetchRequestData request, short version, Connection connection) {
         Channel channel = connection.client().channel();
-        Optional<FetchSession> named =
-                Optional.ofNullable(channel.attr(KEPT).get())
-                        .filter(kept -> kept.id() == request.sessionId() && !kept.isClosed());
+        Optional<FetchSession> named = named(request, channel);
         if (!isFull(request)) {
+            connection.caller().meet(Place.SESSION);
             return continued(
                     named.orElseThrow(Errors.FETCH_SESSION_ID_NOT_FOUND::exception),
                     request,

@@ -75,6 +75,7 @@ public record OffsetsApi(MetadataCache metadata, LocalReplicas replicas) {
                 parts.add(
                         () -> {
                             caller.require(Need.SEE_EPOCHS, topic.topic());
+                            caller.meet(topic.topic(), wanted.partition());
                             endOfEpoch(
                                     KafkaErrors.led(
                                             metadata, replicas, topic.topic(), wanted.partition()),
@@ -130,6 +131,7 @@ public record OffsetsApi(MetadataCache metadata, LocalReplicas replicas) {
                 parts.addInTwoSteps(
                         () -> {
                             caller.requireToSee(topic.name());
+                            caller.meet(topic.name(), wanted.partitionIndex());
                             repeats.requireOnce(
                                     new TopicPartition(topic.name(), wanted.partitionIndex()));
                             requireKnown(wanted.timestamp(), version);

@@ -113,6 +113,7 @@ public record CommitsApi(MetadataCache metadata, TopicIds ids, Coordinator coord
                 throw KafkaErrors.unknown(metadata, Errors.UNKNOWN_TOPIC_ID);
             }
             caller.require(Need.CONSUME, partitions.getFirst().getName());
+            caller.meet(partitions.getFirst().getName(), index);
             if (index < 0 || index >= partitions.size()) {
                 throw KafkaErrors.unknown(metadata);
             }
@@ -223,6 +224,7 @@ public record CommitsApi(MetadataCache metadata, TopicIds ids, Coordinator coord
 
     public long id(String topic, int partition, Caller caller) {
         caller.require(Need.CONSUME, topic);
+        caller.meet(topic, partition);
         return metadata.partition(topic, partition)
                 .orElseThrow(() -> KafkaErrors.unknown(metadata))
                 .getId();

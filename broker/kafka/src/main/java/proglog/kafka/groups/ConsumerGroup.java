@@ -340,12 +340,16 @@ final class ConsumerGroup {
     /// Makes the members return to their committed offsets. An eager rebalance does that.
     /// Cooperative members would keep their positions, so they are removed and must rejoin.
     void rewind(long now) {
-        if (!EAGER.contains(protocol)) {
+        if (!isEager()) {
             seats.values().forEach(seat -> seat.refuse(Errors.UNKNOWN_MEMBER_ID));
             seats.clear();
         }
         rebalance(now);
         tick(now);
+    }
+
+    boolean isEager() {
+        return EAGER.contains(protocol);
     }
 
     /// Tells all waiting members to find the new coordinator.

@@ -144,10 +144,17 @@ public record OffsetFetchApi(
                             : KafkaErrors.ofGroup(() -> caller.requireToSee(name)).error();
             var found =
                     indexes.stream()
-                            .map(index ->
-                                    error == Errors.NONE
-                                            ? offset(partitions, index, offsets)
-                                            : result(index, CommitsApi.NONE, error))
+                            .map(index -> {
+                                Errors own =
+                                        error == Errors.NONE
+                                                ? KafkaErrors.ofGroup(
+                                                                () -> caller.meet(name, index))
+                                                        .error()
+                                                : error;
+                                return own == Errors.NONE
+                                        ? offset(partitions, index, offsets)
+                                        : result(index, CommitsApi.NONE, own);
+                            })
                             .toList();
             (error == Errors.NONE ? results : rejected).add(result(topic, found));
         });

@@ -24,6 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import proglog.Deadline;
 import proglog.kafka.protocol.Caller;
+import proglog.kafka.protocol.InjectedError;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.Request;
@@ -47,7 +48,7 @@ public final class Connection implements FrameReader.Receiver {
 
     private final Client client;
     private final Channel channel;
-    private final Caller caller;
+    private Caller caller;
     private final ConnectionSlots.Slot slot;
     private final RequestHandler apis;
     private final Thread thread =
@@ -183,6 +184,17 @@ public final class Connection implements FrameReader.Receiver {
 
     public Caller caller() {
         return caller;
+    }
+
+    /// Runs `work`, whose handler meets `error`.
+    public void injecting(InjectedError error, Runnable work) {
+        Caller plain = caller;
+        caller = plain.with(error);
+        try {
+            work.run();
+        } finally {
+            caller = plain;
+        }
     }
 
     public Client client() {

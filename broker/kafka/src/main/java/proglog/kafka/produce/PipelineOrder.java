@@ -1,9 +1,8 @@
 package proglog.kafka.produce;
 
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.common.errors.CorruptRecordException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
@@ -11,21 +10,11 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 import proglog.kafka.protocol.RequestedTopic;
 import proglog.topics.partition.FirstBatches;
-import proglog.topics.partition.Partition;
 import proglog.topics.partition.Stamp;
 
 /// Applies [FirstBatches] to the batches on one connection, which can fail before they reach their
 /// partition: when this node does not lead yet, for example. Not thread-safe.
 final class PipelineOrder {
-
-    // The retriable errors for which the node is to blame.
-    private static final Set<Errors> OURS =
-            EnumSet.of(
-                    Errors.NOT_LEADER_OR_FOLLOWER,
-                    Errors.REQUEST_TIMED_OUT,
-                    Errors.NOT_ENOUGH_REPLICAS,
-                    Errors.CONCURRENT_TRANSACTIONS,
-                    Errors.KAFKA_STORAGE_ERROR);
 
     private final FirstBatches<Key> first = new FirstBatches<>();
 
@@ -44,11 +33,11 @@ final class PipelineOrder {
             this.key = new Key(topic, partition, stamp.map(Stamp::producer).orElse(-1L));
         }
 
-        /// Rejects the batch if it could be stored before an earlier batch that will be retried.
-        void requireTurn(Partition partition) {
-            if (stamp.isPresent()
-                    && first.mayOvertake(key, stamp.get(), false)
-                    && !partition.remembers(key.producer())) {
+        /// Rejects the batch if it could be stored before an earlier batch that will be retried. A
+        /// partition that knows the producer would find a gap instead. librdkafka then takes a new
+        /// epoch, and writes a batch again whose response was lost.
+        void requireTurn() {
+            if (stamp.isPresent() && first.mayOvertake(key, stamp.get(), false)) {
                 throw Errors.NOT_ENOUGH_REPLICAS.exception(
                         "an earlier batch of the producer has failed; retry the batches in order");
             }
@@ -63,7 +52,7 @@ final class PipelineOrder {
         /// and sends the parts again.
         void failed(Errors error) {
             boolean isSplit = error == Errors.MESSAGE_TOO_LARGE && records > 1;
-            if (OURS.contains(error) || isSplit) {
+            if (error.exception() instanceof RetriableException || isSplit) {
                 stamp.ifPresent(batch -> first.failed(key, batch));
             }
         }

@@ -28,6 +28,7 @@ import proglog.kafka.network.Arrival;
 import proglog.kafka.network.Connection;
 import proglog.kafka.network.MemoryPool;
 import proglog.kafka.protocol.Caller;
+import proglog.kafka.protocol.InjectedError.Place;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
 import proglog.kafka.protocol.Request;
@@ -134,11 +135,19 @@ public final class ProduceApi {
                             RequestedTopic named = ids.resolve(requested);
                             check(data);
                             connection.caller().require(Need.PRODUCE, named.name());
+                            connection.caller().meet(named.name(), sent.index());
                             PartitionEntry partition = ids.partition(named, sent.index());
                             found.put(result.response(), partition);
                             Partition led = led(partition);
                             Append append =
-                                    new Append(partition, led, data, connection, appends, result);
+                                    new Append(
+                                            partition,
+                                            named,
+                                            led,
+                                            data,
+                                            connection,
+                                            appends,
+                                            result);
                             var _ =
                                     result.attempt(
                                             led,
@@ -184,12 +193,14 @@ public final class ProduceApi {
     private final class Append {
 
         private final PartitionEntry state;
+        private final RequestedTopic topic;
         private final Partition partition;
         private final boolean usesAppendTime;
         private final Backlog backlog;
         private final Duration timeout;
         private final Duration stuck;
         private final Connection connection;
+        private final Caller caller; // of this request, which ends before the append
         private final AppendsInFlight appends;
         private final ProduceResult result;
         private final Optional<MinInSync> strict;
@@ -197,6 +208,7 @@ public final class ProduceApi {
 
         Append(
                 PartitionEntry state,
+                RequestedTopic topic,
                 Partition partition,
                 ProduceRequestData request,
                 Connection connection,
@@ -206,12 +218,14 @@ public final class ProduceApi {
                     Optional.of(new MinInSync(metadata, state, partition))
                             .filter(min -> request.acks() == -1 && min.exceedsMajority());
             this.state = state;
+            this.topic = topic;
             this.partition = partition;
             this.usesAppendTime = partition.usesAppendTime();
             this.backlog = backlogs.computeIfAbsent(partition, _ -> new Backlog());
             this.timeout = Duration.ofMillis(Math.max(request.timeoutMs(), MIN_TIMEOUT.toMillis()));
             this.stuck = request.acks() == 0 ? STUCK_WITHOUT_ACKS : STUCK;
             this.connection = connection;
+            this.caller = connection.caller();
             this.appends = appends;
             this.result = result;
         }
@@ -238,7 +252,7 @@ public final class ProduceApi {
                 valid = recompression.map(Recompression::run).orElse(valid);
                 valid.countFor(principal());
                 share.shrink(2 * valid.size()); // as a command and as an entry
-                result.place().requireTurn(partition); // after the last wait
+                result.place().requireTurn(); // after the last wait
                 if (isTransactional) {
                     enlistment.requireTimely(state, sent); // likewise
                 }
@@ -273,7 +287,7 @@ public final class ProduceApi {
         }
 
         private String principal() {
-            return connection.caller().principal();
+            return caller.principal();
         }
 
         private void reject(Errors error, Optional<String> obstacle) {
@@ -302,6 +316,7 @@ public final class ProduceApi {
             if (isTransactional) {
                 Enlistment.requireInTransaction(partition, stored.first());
             }
+            caller.meet(Place.APPEND, topic.name(), result.response().index());
             return stored.first();
         }
 

@@ -8,6 +8,7 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import proglog.kafka.protocol.InjectedError.Place;
 import proglog.security.Authorizer;
 import proglog.security.PrincipalName;
 import proglog.security.Subject;
@@ -20,7 +21,12 @@ import proglog.topics.v1.RuleEntry.Resource;
 /// The client of a connection, and its permissions. Thread-safe.
 ///
 /// @param rules empty on a plaintext port, whose clients may do everything
-public record Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> rules) {
+/// @param injected what a fault has chosen for the present request
+public record Caller(
+        Subject subject,
+        InetSocketAddress address,
+        Optional<Authorizer> rules,
+        Optional<InjectedError> injected) {
 
     /// The user name with which a client has logged in. As in Kafka, the node then ignores the name
     /// in that client's certificate.
@@ -30,6 +36,10 @@ public record Caller(Subject subject, InetSocketAddress address, Optional<Author
 
     // The longest name of any resource. The rules cache their decisions, with the names.
     private static final int MAX_OBJECT = Limits.TRANSACTIONAL_ID_CHARACTERS;
+
+    public Caller(Subject subject, InetSocketAddress address, Optional<Authorizer> rules) {
+        this(subject, address, rules, Optional.empty());
+    }
 
     /// Its listener has admitted the client. As in Kafka, one with neither a user nor a certificate
     /// is `User:ANONYMOUS`.
@@ -94,12 +104,47 @@ public record Caller(Subject subject, InetSocketAddress address, Optional<Author
     }
 
     /// Rejects a caller without `need` on `name`, now and before each change of the catalogue.
+    /// Every handler calls this where it resolves a name, so it also throws an [InjectedError].
     public void require(Need need, String name) {
         Reauthorization.require(() -> {
             if (!has(need, name)) {
                 throw new Denial(need, name).of(this);
             }
         });
+        if (injected.isPresent()) {
+            meet(placeOf(need), name, InjectedError.NO_PARTITION);
+        }
+    }
+
+    private static Place placeOf(Need need) {
+        return switch (need.resource()) {
+            case RESOURCE_TOPIC -> Place.TOPIC;
+            case RESOURCE_GROUP -> Place.GROUP;
+            case RESOURCE_TRANSACTIONAL_ID -> Place.TRANSACTION;
+            default -> Place.REQUEST;
+        };
+    }
+
+    /// The same caller during a request that is to fail with `error`.
+    public Caller with(InjectedError error) {
+        return new Caller(subject, address, rules, Optional.of(error));
+    }
+
+    /// Throws an error that is injected at `place`, which has no name.
+    public void meet(Place place) {
+        meet(place, "", InjectedError.NO_PARTITION);
+    }
+
+    /// Throws an error that is injected for this partition.
+    public void meet(String topic, int partition) {
+        meet(Place.TOPIC, topic, partition);
+    }
+
+    /// Throws an error that is injected at `place` for this partition.
+    public void meet(Place place, String topic, int partition) {
+        if (injected.isPresent()) {
+            injected.get().meet(place, topic, partition);
+        }
     }
 
     public boolean sees(String topic) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 import proglog.topics.MetadataCache;
 import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.v1.CatalogueState;
@@ -46,6 +47,11 @@ public final class TopicIds {
     /// change of the catalogue visits all topics.
     public Optional<String> name(Uuid id) {
         return find(id, names).or(() -> find(id, currentNames()));
+    }
+
+    /// The name of a topic that a message gives by `name` or by `id`; empty for an unknown id.
+    public String name(@Nullable String name, Uuid id) {
+        return name == null || name.isEmpty() ? name(id).orElse("") : name;
     }
 
     /// `topic` with its name. Throws Kafka's error if no topic has its id; as in Kafka, that comes

@@ -189,6 +189,7 @@ public record TransactionAdminApi(MetadataCache metadata, Transactions transacti
 
     private void abort(WritableTxnMarker marker, String topic, int index, Caller caller) {
         caller.require(Need.ABORT_IN_TOPIC, topic);
+        caller.meet(topic, index);
         if (marker.transactionResult()) {
             throw Errors.INVALID_REQUEST.exception("only its producer can commit a transaction");
         }

@@ -115,6 +115,7 @@ public record TransactionsApi(
                 ApiError error =
                         KafkaErrors.ofGroup(() -> {
                             caller.require(Need.PRODUCE, topic.name());
+                            caller.meet(topic.name(), index);
                             partitions.add(
                                     metadata.partition(topic.name(), index)
                                             .orElseThrow(() -> KafkaErrors.unknown(metadata)));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -40,6 +41,7 @@ import proglog.kafka.network.EmbeddedClient;
 import proglog.kafka.network.MemoryPool;
 import proglog.kafka.network.RequestHandler;
 import proglog.kafka.protocol.Caller;
+import proglog.kafka.protocol.InjectedError;
 import proglog.kafka.protocol.LoneBroker;
 import proglog.kafka.protocol.Request;
 import proglog.kafka.protocol.RequestedTopic;
@@ -383,6 +385,39 @@ final class ProduceApiTest {
                             Errors.NONE);
         }
         assertThat(appended()).isEqualTo(2);
+    }
+
+    @Test
+    void aKnownProducerIsToldOfNoGapBehindABatchThatItWillRetry() {
+        long producer = newProducer(Action.PRODUCE);
+        var unknown =
+                new InjectedError(
+                        Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                        InjectedError.Place.TOPIC,
+                        Optional.empty(),
+                        OptionalInt.empty(),
+                        "");
+        RequestHandler failsTheSecond =
+                (request, connection) -> {
+                    if (sent++ == 1) {
+                        connection.injecting(unknown, () -> handle(request, connection));
+                    } else {
+                        handle(request, connection);
+                    }
+                };
+        try (var pipelined = new EmbeddedClient(Action.PRODUCE, failsTheSecond)) {
+            pipelined.send(order(producer, 0, 0), VERSION);
+            assertThat(error(results(pipelined).getFirst())).isEqualTo(Errors.NONE);
+            IntStream.of(1, 2, 1, 2)
+                    .forEach(sequence -> pipelined.send(order(producer, 0, sequence), VERSION));
+
+            assertThat(Stream.generate(() -> error(results(pipelined).getFirst())).limit(4))
+                    .containsExactly(
+                            Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                            Errors.NOT_ENOUGH_REPLICAS,
+                            Errors.NONE,
+                            Errors.NONE);
+        }
     }
 
     @Test

@@ -80,7 +80,7 @@ public enum Need {
             logs.v1.Logs/{Consume,ConsumeStream,ResetGroup,DeleteGroup}
             logs.v1.Logs/{SavePosition,GetPosition,ListPositions,DeletePosition}
             GET:{/,/records/,/logs/*,/logs/*/,/console,/console/}
-            GET:/console/{logs,logs/*,logs/*/,topics,topics/*/,groups,group,notes}
+            GET:/console/{logs,logs/*,logs/*/,topics,topics/*/,groups,group,notes,clients}
             """,
             on(RESOURCE_TOPIC, OPERATION_READ)),
 
@@ -252,13 +252,13 @@ public enum Need {
     LIST_EVERYTHING(
             "ListGroups DescribeLogDirs ElectLeaders ListPartitionReassignments", storedDescribe()),
 
-    /// Reads a node's health, metrics and connections.
+    /// Reads a node's health, metrics and connections, and the rejected requests of its clients.
     INSPECT_NODE(
             """
             grpc.reflection.{v1,v1alpha}.ServerReflection/ServerReflectionInfo
             grpc.channelz.v1.Channelz/{GetTopChannels,GetServers,GetServer,GetServerSockets}
             grpc.channelz.v1.Channelz/{GetChannel,GetSubchannel,GetSocket}
-            GET:{/health/live,/health/ready,/metrics,/traces}
+            GET:{/health/live,/health/ready,/metrics,/traces,/console/clients}
             """,
             byAction(RESOURCE_CLUSTER, Action.INSPECT, OPERATION_DESCRIBE)),
 

@@ -246,11 +246,6 @@ public final class Partition implements CommitLog {
         return state.times().bounds();
     }
 
-    /// Whether the partition has a recent batch of `producer`.
-    public boolean remembers(long producer) {
-        return state.sequences().remembers(producer);
-    }
-
     /// The idempotent producers that have appended most recently.
     public List<ActiveProducer> producers() {
         return ActiveProducer.latestOf(state.sequences());
