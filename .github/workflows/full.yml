@@ -22,6 +22,7 @@ jobs:
           - containers
           - kubernetes
           - kafka-oracle
+          - fault-seeds
           - kafka-suites
           - simulator
           - file-faults
