@@ -9,8 +9,18 @@ import proglog.kafkatest.Fault;
 import proglog.kafkatest.TestBroker;
 import proglog.kafkatest.WithTestBroker;
 
-@WithTestBroker(topics = {"orders", "invoices"}, partitions = 1)
+@WithTestBroker(topics = {"orders", "invoices", "purchases"}, partitions = 1)
 class ShopTest {
+
+    @Test
+    void aPurchaseIsCharged(TestBroker broker) {
+        try (Payments payments = Payments.start(broker.bootstrapServers())) {
+            broker.send("purchases", "purchase-1", "30");
+            broker.awaitProcessed("payments");
+
+            assertEquals(30, payments.total());
+        }
+    }
 
     @Test
     void aLostAcknowledgementWritesNoDuplicate(TestBroker broker) throws Exception {

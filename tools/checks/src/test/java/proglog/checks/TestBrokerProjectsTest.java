@@ -102,26 +102,53 @@ final class TestBrokerProjectsTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "0, Writer, aLostAcknowledgementWritesNoDuplicate, expected: <1> but was: <2>",
-        "1, Writer, aRejectedWriteFails, nothing was thrown",
-        "2, Billing, anOrderIsBilledAfterBillingHasFailed, expected: <1> but was: <0>"
-    })
-    void eachMistakeOfTheGuideTurnsItsTestRed(int number, String type, String test, String failure)
-            throws Exception {
-        String guide = Files.readString(projects.root().resolve("docs/guides/test-with-faults.md"));
+    private String guide() throws IOException {
+        return Files.readString(projects.root().resolve("docs/guides/test-with-faults.md"));
+    }
+
+    private void applyDiff(int number, Path program, String type) throws IOException {
         MatchResult diff =
                 Pattern.compile("```diff\\n-(.*)\\n([^`]*)```")
-                        .matcher(guide)
+                        .matcher(guide())
                         .results()
                         .toList()
                         .get(number);
-        Path program = projects.copy(SHOP);
         replace(
                 program.resolve("src/main/java/shop/" + type + ".java"),
                 diff.group(1),
                 diff.group(2).replaceAll("(?m)^\\+", ""));
+    }
+
+    @Test
+    void theFlagTurnsTheShopRedAndTheGuidesFixGreenAgain() throws Exception {
+        Path program = projects.copy(SHOP);
+        List<String> shown =
+                guide().lines()
+                        .dropWhile(line -> !line.endsWith("has failed under faults."))
+                        .takeWhile(line -> !line.startsWith("..."))
+                        .toList();
+
+        Outcome red = projects.maven(program, java17, "test", "-Dproglog.faults=all,seed=4711");
+        assertThat(red.printed()).contains(shown);
+        assertThat(shown).hasSizeGreaterThan(3);
+        assertThat(report(program, "ShopTest"))
+                .contains("Failures: 1, Errors: 0", "expected: <30> but was: <60>");
+
+        applyDiff(0, program, "Payments");
+        Outcome green = projects.maven(program, java17, "test", "-Dproglog.faults");
+        assertThat(green.exitCode()).as(green.printed()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, Writer, aLostAcknowledgementWritesNoDuplicate, expected: <1> but was: <2>",
+        "2, Writer, aRejectedWriteFails, nothing was thrown",
+        "3, Billing, anOrderIsBilledAfterBillingHasFailed, expected: <1> but was: <0>"
+    })
+    void eachMistakeOfTheGuideTurnsItsTestRed(int number, String type, String test, String failure)
+            throws Exception {
+        Path program = projects.copy(SHOP);
+        applyDiff(number, program, type);
 
         assertThat(projects.maven(program, JAVA_25, "test", "-Dtest=ShopTest#" + test).exitCode())
                 .isOne();
