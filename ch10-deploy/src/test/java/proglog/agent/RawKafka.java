@@ -186,7 +186,7 @@ public final class RawKafka implements Closeable {
     }
 
     /// Whether the node closes the connection without another answer.
-    public boolean isEnded() throws IOException {
+    boolean isEnded() throws IOException {
         try {
             return socket.getInputStream().read() < 0;
         } catch (SocketException | SSLException _) {

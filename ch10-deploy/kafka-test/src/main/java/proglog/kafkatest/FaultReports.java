@@ -1,9 +1,11 @@
 package proglog.kafkatest;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.platform.engine.TestExecutionResult;
@@ -13,20 +15,20 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 import proglog.kafkatest.HostCalls.Struck;
 
-/// Under `-Dproglog.faults`, begins the draws again for each test, and says what has struck a test
-/// that fails. The JUnit Platform finds and calls it. Thread-safe.
+/// Under `-Dproglog.faults`, gives each test draws of its own. It says what has struck a test that
+/// fails, and which test has ended too early to fail. The JUnit Platform finds and calls it.
+/// Thread-safe.
 public final class FaultReports implements TestExecutionListener {
 
     private static final int SHOWN = 20;
-    private static final int SHOWN_EARLIER = 3;
+    private static final Duration SETTLING = Duration.ofSeconds(10);
 
     private final FaultSwitch faults = FaultSwitch.OF_THIS_JVM;
-    private final Map<String, Marks> running = new HashMap<>(); // guarded by this, as the others
-    private Marks latest = new Marks(0, 0);
-    private int failed;
 
-    /// The numbers of the first fault of the test before, and of this test.
-    private record Marks(long before, long own) {}
+    // All fields are guarded by this. A test has the faults from some number on.
+    private final Map<String, Long> firstFaults = new HashMap<>(); // of the running tests
+    private long latestFirst;
+    private final List<String> summary = new ArrayList<>();
 
     /// For the JUnit Platform.
     public FaultReports() {}
@@ -35,9 +37,8 @@ public final class FaultReports implements TestExecutionListener {
     public synchronized void executionStarted(TestIdentifier test) {
         if (test.isTest()) {
             faults.begin(test.getUniqueId());
-            long next = ask(host -> host.beginTest(test.getUniqueId())).orElse(0L);
-            latest = new Marks(latest.own(), next);
-            running.put(test.getUniqueId(), latest);
+            latestFirst = ask(host -> host.beginTest(test.getUniqueId())).orElse(0L);
+            firstFaults.put(test.getUniqueId(), latestFirst);
         }
     }
 
@@ -54,10 +55,18 @@ public final class FaultReports implements TestExecutionListener {
 
     @Override
     public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        Marks marks = Optional.ofNullable(running.remove(test.getUniqueId())).orElse(latest);
+        long first =
+                Objects.requireNonNullElse(firstFaults.remove(test.getUniqueId()), latestFirst);
+        List<String> late =
+                test.isTest() && firstFaults.isEmpty()
+                        ? ask(host -> host.endTest(SETTLING)).orElse(List.of())
+                        : List.of();
         if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-            ask(host -> host.struck(marks.before()))
-                    .ifPresent(struck -> System.err.println(report(name(test), struck, marks)));
+            ask(host -> host.struck(first)).ifPresent(struck -> report(name(test), struck));
+        } else if (!late.isEmpty()) {
+            summary.add(
+                    "%s has ended before the group '%s' got its records again, so it cannot show what that does; call awaitProcessed(\"%2$s\") of the TestBroker before the last assertion"
+                            .formatted(name(test), late.get(0)));
         }
     }
 
@@ -67,34 +76,30 @@ public final class FaultReports implements TestExecutionListener {
                 : test.getDisplayName();
     }
 
-    // A record that a fault delivers again may arrive during the next test.
-    private String report(String test, List<Struck> struck, Marks marks) {
+    private void report(String test, List<Struck> struck) {
         if (struck.isEmpty()) {
-            return "proglog: %s has failed, but no fault has struck during it".formatted(test);
+            System.err.printf("proglog: %s has failed, but no fault has struck it%n", test);
+            return;
         }
-        failed++;
-        List<Struck> own = struck.stream().filter(one -> one.number() >= marks.own()).toList();
-        int earlier = struck.size() - own.size();
         List<String> lines = new ArrayList<>();
         lines.add("proglog: %s has failed under faults.".formatted(test));
-        list("During the test:", own, lines);
-        list(
-                "In the test before it:",
-                struck.subList(Math.max(0, earlier - SHOWN_EARLIER), earlier),
-                lines);
-        lines.add("  To repeat it, also alone: " + faults.repetition().orElse(""));
-        return String.join(System.lineSeparator(), lines);
+        list("The application has met:", struck, true, lines);
+        list("Kafka's clients handle these, or a rule has asked for them:", struck, false, lines);
+        lines.add("  The same faults, also for this test alone: " + faults.repetition().orElse(""));
+        System.err.println(String.join(System.lineSeparator(), lines));
+        summary.add("search this output for '%s has failed under faults'".formatted(test));
     }
 
     // Each meaning follows the first fault that has it.
-    private static void list(String title, List<Struck> struck, List<String> lines) {
+    private static void list(String title, List<Struck> all, boolean isMet, List<String> lines) {
+        List<Struck> struck = all.stream().filter(one -> one.meaning().isEmpty() != isMet).toList();
         if (!struck.isEmpty()) {
             lines.add("  " + title);
         }
         for (Struck one : struck.subList(0, Math.min(SHOWN, struck.size()))) {
             lines.add("    " + one.what());
             String meaning = "      " + one.meaning();
-            if (!meaning.isBlank() && !lines.contains(meaning)) {
+            if (isMet && !lines.contains(meaning)) {
                 lines.add(meaning);
             }
         }
@@ -103,14 +108,10 @@ public final class FaultReports implements TestExecutionListener {
         }
     }
 
+    // An application's own log may be long, and the end is what people read.
     @Override
     public synchronized void testPlanExecutionFinished(TestPlan plan) {
-        if (failed > 0) {
-            System.err.printf(
-                    "proglog: search this output for 'failed under faults' to see what has struck"
-                            + " %s; %s repeats it%n",
-                    failed == 1 ? "1 test" : failed + " tests", faults.repetition().orElse(""));
-        }
-        failed = 0;
+        summary.forEach(line -> System.err.println("proglog: " + line));
+        summary.clear();
     }
 }

@@ -34,7 +34,7 @@ interface HostCalls {
     /// A fault that has struck one of the nodes.
     ///
     /// @param number counts all those of the host
-    /// @param meaning for an application; empty for a test's own rule
+    /// @param meaning what an application must be ready for, if anything
     record Struck(long number, String what, String meaning) implements Serializable {}
 
     /// Starts the node of `broker` on its data, after it has killed one that runs.
@@ -52,6 +52,10 @@ interface HostCalls {
     /// Begins the draws of all nodes again, with the numbers that their seed gives for `test`.
     /// Returns the number of the next fault.
     long beginTest(String test);
+
+    /// Pauses the draws of all nodes, and waits for the records that a fault delivers again.
+    /// Returns the groups that have processed those only now.
+    List<String> endTest(Duration timeout);
 
     /// The faults from the number `first` on, as far as they are kept.
     List<Struck> struck(long first);

@@ -66,11 +66,18 @@ final class HostedBrokers implements HostCalls {
     @Override
     public long beginTest(String test) {
         synchronized (struck) {
-            brokers.values().stream()
-                    .flatMap(broker -> Stream.ofNullable(broker.node))
-                    .forEach(node -> node.beginTest(test));
+            running().forEach(node -> node.beginTest(test));
             return faults;
         }
+    }
+
+    private Stream<HostedNode> running() {
+        return brokers.values().stream().flatMap(broker -> Stream.ofNullable(broker.node));
+    }
+
+    @Override
+    public List<String> endTest(Duration timeout) {
+        return running().flatMap(node -> node.endTest(timeout).stream()).toList();
     }
 
     @Override

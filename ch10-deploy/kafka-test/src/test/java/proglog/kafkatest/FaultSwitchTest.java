@@ -2,6 +2,7 @@ package proglog.kafkatest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
@@ -10,7 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,10 +28,12 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 @Tag("long")
 final class FaultSwitchTest {
 
-    /// Its first three tests are of correct applications.
+    /// Only its last test has a mistake.
     @WithTestBroker(partitions = 2, brokerProperties = "group.initial.rebalance.delay.ms=0")
     @TestMethodOrder(MethodOrderer.MethodName.class)
     static final class Suite {
+
+        private static final AtomicBoolean CAME_AGAIN = new AtomicBoolean();
 
         @Test
         void aCorrectApplication(TestBroker broker) throws InterruptedException {
@@ -69,6 +76,41 @@ final class FaultSwitchTest {
             new Clients(broker).send("ruled", "pen", Map.of("enable.idempotence", false));
 
             assertThat(broker.records("ruled")).hasSize(1);
+        }
+
+        // A listener that outlives its test, as Spring's do. It goes on when the test has ended.
+        @Test
+        void endsBeforeItsRecordComesAgain(TestBroker broker) {
+            broker.send("events", "key", "pen");
+            var consumer =
+                    new JavaApplication(broker.bootstrapServers(), "listener")
+                            .consumer("listener", "classic", Map.of());
+            consumer.subscribe(List.of("events"));
+            Clients.await(() -> !consumer.poll(Duration.ofMillis(10)).isEmpty());
+            assertThatThrownBy(consumer::commitSync).isInstanceOf(CommitFailedException.class);
+            Thread test = Thread.currentThread();
+
+            CompletableFuture.runAsync(
+                            () -> {
+                                try (consumer) {
+                                    Clients.await(() -> isSettling(test));
+                                    Clients.await(
+                                            () -> !consumer.poll(Duration.ofMillis(10)).isEmpty());
+                                    CAME_AGAIN.set(true);
+                                    consumer.commitSync();
+                                }
+                            })
+                    .isDone();
+        }
+
+        private static boolean isSettling(Thread test) {
+            return Stream.of(test.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("endTest"));
+        }
+
+        @Test
+        void findsNothingLeftOfTheTestBefore() {
+            assertThat(CAME_AGAIN).isTrue();
         }
 
         @Test
@@ -129,9 +171,9 @@ final class FaultSwitchTest {
 
     private static List<String> during(List<String> output) {
         return output.stream()
-                .dropWhile(line -> !line.equals("  During the test:"))
+                .dropWhile(line -> !line.equals("  The application has met:"))
                 .skip(1)
-                .takeWhile(line -> line.startsWith("    "))
+                .takeWhile(line -> line.startsWith("  "))
                 .toList();
     }
 
@@ -141,17 +183,21 @@ final class FaultSwitchTest {
 
         assertThat(output)
                 .contains(
-                        "PASSED 3",
+                        "PASSED 5",
                         "proglog: the tests run under faults: -Dproglog.faults=all,seed=7",
-                        "  To repeat it, also alone: -Dproglog.faults=all,seed=7")
+                        "  The same faults, also for this test alone: -Dproglog.faults=all,seed=7")
                 .anyMatch(
                         line -> line.endsWith("writesWithoutIdempotence has failed under faults."));
+        assertThat(output)
+                .filteredOn(line -> line.contains("has ended before"))
+                .singleElement()
+                .asString()
+                .contains("endsBeforeItsRecordComesAgain", "awaitProcessed(\"listener\")");
         assertThat(during(output))
-                .hasSizeGreaterThan(2)
                 .startsWith(
-                        "    lost-ack: a write of 'careless' to 'twice' was stored, and its"
-                                + " response was lost")
-                .anyMatch(line -> line.contains("Without enable.idempotence=true"))
+                        "    lost-ack: a write of 'careless' to 'twice' was stored, and not"
+                                + " acknowledged")
+                .anyMatch(line -> line.contains("lacks enable.idempotence=true"))
                 .isEqualTo(during(run("all,seed=7", "writesWithoutIdempotence")));
     }
 

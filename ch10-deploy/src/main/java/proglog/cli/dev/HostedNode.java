@@ -1,5 +1,6 @@
 package proglog.cli.dev;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,12 @@ public final class HostedNode implements AutoCloseable {
     /// Begins the draws again, with the numbers that the seed gives for `test`.
     public void beginTest(String test) {
         running.node().kafka().faults().orElseThrow().beginTest(test);
+    }
+
+    /// Draws nothing until the next test, and waits up to `timeout` for the records that a fault
+    /// delivers again. Returns the groups that have processed those only now.
+    public List<String> endTest(Duration timeout) {
+        return running.node().kafka().faults().orElseThrow().endTest(timeout);
     }
 
     /// Completes with the reason when the node is out of service.

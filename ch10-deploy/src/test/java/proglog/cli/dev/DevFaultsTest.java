@@ -273,7 +273,7 @@ final class DevFaultsTest {
 
         producer.produce("orders", record(1));
 
-        assertThat(producer.isEnded()).isTrue();
+        assertThat(producer.produced()).isEqualTo("REQUEST_TIMED_OUT");
         assertThat(printed.toString())
                 .containsPattern("faults    --faults=all,seed=\\d+ repeats them")
                 .contains("lost-ack: a write of 'shop' to 'orders' was stored", "twice");

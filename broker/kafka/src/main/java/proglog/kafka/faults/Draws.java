@@ -1,5 +1,7 @@
 package proglog.kafka.faults;
 
+import io.netty.channel.Channel;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -9,9 +11,12 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import proglog.Deadline;
 import proglog.kafka.faults.Occasion.Option;
+import proglog.kafka.faults.Occasion.Progress;
 import proglog.kafka.faults.Occasion.Step;
 import proglog.kafka.protocol.Request;
+import proglog.text.VisibleText;
 
 /// Draws the faults of a [DrawPlan]. Thread-safe.
 ///
@@ -23,6 +28,7 @@ import proglog.kafka.protocol.Request;
 /// faults when it runs alone, and also if the names of its topics are random.
 final class Draws {
 
+    private static final Duration POLL_PERIOD = Duration.ofMillis(10);
     private static final int RAREST = 500; // so that a node that runs for hours still strikes
 
     private final DrawPlan plan;
@@ -30,7 +36,17 @@ final class Draws {
     private final Consumer<Strike> report;
     private final Map<Key, Steps> counted = Occasions.remembered(); // guarded by this
     private final Map<DrawnFault, Long> hits = new EnumMap<>(DrawnFault.class); // the same
-    private String test = ""; // the same
+    private final Map<String, Redelivery> redeliveries = Occasions.remembered(); // by group
+    private String test = ""; // guarded by this
+    private boolean isPaused; // the same
+
+    /// The records of a rejected commit, which the client on `channel` is to process again.
+    private record Redelivery(Progress progress, Channel channel) {
+
+        boolean isUnderWay() {
+            return channel.isOpen() && !progress.isCommitted().getAsBoolean();
+        }
+    }
 
     private record Key(Step step, String subject) {}
 
@@ -64,20 +80,38 @@ final class Draws {
     synchronized void begin(String name) {
         test = name;
         counted.clear();
+        isPaused = false;
+    }
+
+    /// Draws nothing until the next [#begin], and waits for the records of the rejected commits to
+    /// be committed. Returns the groups that have committed theirs only now.
+    List<String> settle(Deadline deadline) {
+        synchronized (this) {
+            isPaused = true;
+        }
+        List<Redelivery> late =
+                redeliveries.values().stream().filter(Redelivery::isUnderWay).toList();
+        redeliveries.clear();
+        var _ = deadline.poll(POLL_PERIOD, () -> late.stream().noneMatch(Redelivery::isUnderWay));
+        return late.stream()
+                .map(Redelivery::progress)
+                .filter(one -> one.isCommitted().getAsBoolean())
+                .map(one -> VisibleText.brief(one.group()))
+                .sorted()
+                .toList();
     }
 
     /// The fault for `request`, if one is drawn.
-    Optional<FaultRule> strike(Request request) {
+    Optional<FaultRule> strike(Request request, Channel channel) {
         List<Occasion> all = occasions.apply(request);
         if (plan.spares(request.header().clientId())) {
             return Optional.empty();
         }
         Optional<Option> drawn = draw(all);
-        drawn.ifPresent(option ->
-                report.accept(
-                        new Strike(
-                                option.kind().word() + ": " + option.what(),
-                                option.kind().meaning)));
+        drawn.map(Option::strike).ifPresent(report);
+        drawn.flatMap(Option::rejected)
+                .ifPresent(commit ->
+                        redeliveries.put(commit.group(), new Redelivery(commit, channel)));
         return drawn.map(option ->
                 new FaultRule(Choice.of(request.api()), OptionalInt.of(1), option.effect()));
     }
@@ -96,7 +130,7 @@ final class Draws {
                         .filter(one -> plan.kinds().contains(one.kind()))
                         .toList();
         boolean isOfGroup = step == Step.COMMIT || step == Step.HEARTBEAT;
-        if (options.isEmpty() || (isOfGroup && plan.spares(occasion.subject()))) {
+        if (isPaused || options.isEmpty() || (isOfGroup && plan.spares(occasion.subject()))) {
             return Optional.empty();
         }
         return counted.computeIfAbsent(
@@ -114,7 +148,7 @@ final class Draws {
                 .map(kind ->
                         new LiveFault(
                                 kind.word(),
-                                "%s, drawn with seed=%s".formatted(kind.requests, plan.seed()),
+                                "%s, at random with seed=%s".formatted(kind.requests, plan.seed()),
                                 "",
                                 kind.action,
                                 hits.getOrDefault(kind, 0L),

@@ -1,9 +1,11 @@
 package proglog.kafka.faults;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import proglog.Deadline;
 import proglog.http.Handler;
 import proglog.kafka.groups.Coordinator;
 import proglog.kafka.groups.GroupControl;
@@ -16,6 +18,7 @@ public final class Faults {
 
     private final Predicate<String> isExempt;
     private final FaultRules rules;
+    private final Occasions occasions;
     private final Optional<Draws> draws;
     private final Mentions mentions;
     private final Consequences consequences;
@@ -25,13 +28,8 @@ public final class Faults {
         GroupControl groups = new GroupControl(coordinator);
         isExempt = config.isExempt();
         rules = new FaultRules(config.report());
-        draws =
-                config.plan()
-                        .map(plan ->
-                                new Draws(
-                                        plan,
-                                        new Occasions(topics.metadata(), ids, groups)::in,
-                                        config.report()));
+        occasions = new Occasions(topics.metadata(), ids, groups);
+        draws = config.plan().map(plan -> new Draws(plan, occasions::in, config.report()));
         mentions = new Mentions(ids);
         consequences = new Consequences(groups, topics.transactions());
     }
@@ -48,14 +46,23 @@ public final class Faults {
 
     /// Begins the draws again, with the numbers that the seed gives for `test`.
     public void beginTest(String test) {
+        occasions.beginTest();
         draws.ifPresent(all -> all.begin(test));
     }
 
-    /// The rules that are not used up, and the kinds of drawn faults.
+    /// Draws nothing until the next test, and waits up to `timeout` for the records that a fault
+    /// delivers again. Returns the groups that have processed those only now.
+    public List<String> endTest(Duration timeout) {
+        return draws.map(all -> all.settle(Deadline.after(timeout))).orElse(List.of());
+    }
+
+    /// The rules that are not used up, and without rules the kinds of drawn faults.
     public List<LiveFault> live() {
         return Stream.concat(
                         rules.all().stream().filter(FaultRules.Entry::isLive).map(Faults::shown),
-                        draws.stream().flatMap(all -> all.live().stream()))
+                        draws.stream()
+                                .filter(_ -> rules.isEmpty())
+                                .flatMap(all -> all.live().stream()))
                 .toList();
     }
 

@@ -72,17 +72,18 @@ final class FaultyRequests implements RequestHandler {
         Supplier<List<Mention>> named =
                 Suppliers.memoize(() ->
                         mentions.of(request.body().orElseThrow(), connection.client().channel()));
-        blow(request, named)
+        blow(request, named, connection)
                 .ifPresentOrElse(
                         blow -> apply(blow, request, named, connection),
                         () -> apis.handle(request, connection));
     }
 
     // A test with rules of its own expects exactly their faults.
-    private Optional<Blow> blow(Request request, Supplier<List<Mention>> named) {
+    private Optional<Blow> blow(
+            Request request, Supplier<List<Mention>> named, Connection connection) {
         if (rules.isEmpty()) {
-            return draws.flatMap(all -> all.strike(request))
-                    .map(rule -> new Blow(rule, "a drawn fault", new CompletableFuture<>()));
+            return draws.flatMap(all -> all.strike(request, connection.client().channel()))
+                    .map(rule -> new Blow(rule, "a random fault", new CompletableFuture<>()));
         }
         return rules.strike(rule -> chooses(rule, request, named))
                 .map(entry -> new Blow(entry.rule(), entry.name(), entry.removed()));

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -22,11 +23,15 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.jspecify.annotations.Nullable;
 import proglog.kafka.faults.FaultRule.Disconnect;
 import proglog.kafka.faults.FaultRule.LoseResponse;
 import proglog.kafka.faults.FaultRule.Reject;
 import proglog.kafka.faults.Occasion.Option;
+import proglog.kafka.faults.Occasion.Progress;
 import proglog.kafka.faults.Occasion.Step;
 import proglog.kafka.groups.GroupControl;
 import proglog.kafka.groups.GroupControl.Rebalancing;
@@ -43,10 +48,21 @@ final class Occasions {
 
     private static final int MOST = 100_000; // of each thing that the draws remember
 
+    private static final String TWICE =
+            "This producer lacks enable.idempotence=true, so its retry stores the records twice.";
+    private static final String AGAIN =
+            "The consumer rejoins, and gets all records since the last commit again. A commit may"
+                + " throw CommitFailedException, and processing a record twice must do no harm.";
+    private static final String REVOKED =
+            "The consumers lose their partitions for up to heartbeat.interval.ms, and get the"
+                    + " uncommitted records again. A commit may throw"
+                    + " RebalanceInProgressException, and the next poll goes on.";
+
     private final MetadataCache metadata;
     private final TopicIds ids;
     private final GroupControl groups;
     private final Map<Reader, Long> fetched = remembered(); // the latest offset
+    private final Map<Reader, Long> fetchedEarlier = remembered(); // before the present test
     private final Map<Reader, Boolean> askedForTheEnd = remembered();
     private final Map<String, Boolean> busyMembers = remembered(); // since their last heartbeat
 
@@ -65,14 +81,18 @@ final class Occasions {
         return cache.asMap();
     }
 
+    /// From now on, the commit of records that were fetched so far is no occasion.
+    void beginTest() {
+        fetchedEarlier.putAll(fetched);
+        busyMembers.clear();
+    }
+
     List<Occasion> in(Request request) {
         String id = request.header().clientId();
         return switch (request.body().orElseThrow().data()) {
             // With acks=0, a producer would lose the records behind the fault, and never know.
             case ProduceRequestData data when data.acks() != 0 ->
-                    data.topicData().stream()
-                            .map(topic -> write(id, ids.name(topic.name(), topic.topicId())))
-                            .toList();
+                    data.topicData().stream().map(topic -> write(id, topic)).toList();
             case EndTxnRequestData data -> List.of(end(id, data.transactionalId()));
             case FetchRequestData data ->
                     data.topics().stream().flatMap(topic -> fetch(id, topic)).toList();
@@ -92,31 +112,47 @@ final class Occasions {
         };
     }
 
-    private static Occasion write(String clientId, String topic) {
-        return ofWrite(
-                Step.WRITE,
-                topic,
-                "a write of %s to %s".formatted(quoted(clientId), quoted(topic)));
+    // With one broker, a closed connection looks to librdkafka like the end of the cluster. An
+    // error after the append has the same effect without that.
+    private Occasion write(String clientId, ProduceRequestData.TopicProduceData sent) {
+        String topic = ids.name(sent.name(), sent.topicId());
+        String write = "a write of %s to %s".formatted(quoted(clientId), quoted(topic));
+        Option lost =
+                new Option(
+                        LOST_ACK,
+                        new Reject(Errors.REQUEST_TIMED_OUT),
+                        write + " was stored, and not acknowledged",
+                        isIdempotent(sent) ? "" : TWICE);
+        return new Occasion(Step.WRITE, topic, List.of(lost, dropped(write)));
+    }
+
+    private static boolean isIdempotent(ProduceRequestData.TopicProduceData sent) {
+        try {
+            return sent.partitionData().stream()
+                    .anyMatch(one ->
+                            one.records() instanceof MemoryRecords records
+                                    && records.firstBatch() instanceof DefaultRecordBatch batch
+                                    && batch.sizeInBytes()
+                                            >= DefaultRecordBatch.RECORD_BATCH_OVERHEAD
+                                    && batch.hasProducerId());
+        } catch (CorruptRecordException _) {
+            return false; // the handler rejects it
+        }
     }
 
     private static Occasion end(String clientId, String transactionalId) {
-        return ofWrite(
-                Step.TRANSACTION,
-                transactionalId,
-                "the end of a transaction of " + quoted(clientId));
+        String end = "the end of a transaction of " + quoted(clientId);
+        return new Occasion(Step.TRANSACTION, transactionalId, List.of(lost(end), dropped(end)));
     }
 
-    private static Occasion ofWrite(Step step, String subject, String write) {
-        return new Occasion(step, subject, List.of(lost(write), dropped(write)));
-    }
-
-    private static Option lost(String write) {
+    private static Option lost(String request) {
         return new Option(
-                LOST_ACK, new LoseResponse(), write + " was stored, and its response was lost");
+                LOST_ACK, new LoseResponse(), request + " was stored, and not acknowledged", "");
     }
 
     private static Option dropped(String request) {
-        return new Option(DISCONNECT, new Disconnect(), "the connection dropped before " + request);
+        return new Option(
+                DISCONNECT, new Disconnect(), "the connection dropped before " + request, "");
     }
 
     private Stream<Occasion> fetch(String clientId, FetchRequestData.FetchTopic topic) {
@@ -125,7 +161,7 @@ final class Occasions {
         for (FetchRequestData.FetchPartition one : topic.partitions()) {
             Long before =
                     reader(clientId, name, one.partition())
-                            .map(reader -> fetched.put(reader, one.fetchOffset()))
+                            .map(reader -> note(reader, one.fetchOffset()))
                             .orElse(null);
             hasMoved |= before != null && before < one.fetchOffset();
         }
@@ -134,6 +170,12 @@ final class Occasions {
         }
         String fetch = "a fetch of %s from %s".formatted(quoted(clientId), quoted(name));
         return Stream.of(new Occasion(Step.FETCH, name, List.of(dropped(fetch))));
+    }
+
+    // Returns the offset of the reader's last fetch. One that goes back reads for the present test.
+    private @Nullable Long note(Reader reader, long offset) {
+        fetchedEarlier.computeIfPresent(reader, (_, earlier) -> Math.min(earlier, offset));
+        return fetched.put(reader, offset);
     }
 
     private void noteEnds(String clientId, ListOffsetsRequestData.ListOffsetsTopic topic) {
@@ -179,7 +221,12 @@ final class Occasions {
             boolean isInTransaction) {
         Optional<Rebalancing> rebalancing = groups.rebalancing(group, member);
         Map<Long, Commit> stored = groups.commits(group);
-        Position moved = positions.filter(one -> isBeyond(one, stored)).findFirst().orElse(null);
+        Set<String> members = groups.clientIds(group);
+        Position moved =
+                positions
+                        .filter(one -> isBeyond(one, stored) && isOfThisTest(one, members))
+                        .findFirst()
+                        .orElse(null);
         if (moved == null || rebalancing.isEmpty() || wouldSkipRecords(group, stored)) {
             return List.of();
         }
@@ -191,18 +238,23 @@ final class Occasions {
                                 moved.topic(),
                                 moved.partition(),
                                 member(clientId, group));
+        var progress = new Progress(group, () -> !isBeyond(moved, groups.commits(group)));
         List<Option> options = new ArrayList<>();
         options.add(
                 new Option(
-                        REDELIVERY,
-                        new Reject(Errors.UNKNOWN_MEMBER_ID),
-                        commit + " was rejected, and that member was removed"));
+                                REDELIVERY,
+                                new Reject(Errors.UNKNOWN_MEMBER_ID),
+                                commit + " was rejected, and that member was removed",
+                                AGAIN)
+                        .rejecting(progress));
         if (rebalancing.get() == Rebalancing.EAGER && !isInTransaction) {
             options.add(
                     new Option(
-                            REBALANCE,
-                            new Reject(Errors.REBALANCE_IN_PROGRESS),
-                            commit + " was rejected, because the group rebalanced"));
+                                    REBALANCE,
+                                    new Reject(Errors.REBALANCE_IN_PROGRESS),
+                                    commit + " was rejected, because the group rebalanced",
+                                    REVOKED)
+                            .rejecting(progress));
         }
         options.add(lost(commit));
         return List.of(new Occasion(Step.COMMIT, group, options));
@@ -214,6 +266,13 @@ final class Occasions {
                 .map(id -> stored.getOrDefault(id, Commit.getDefaultInstance()))
                 .filter(commit -> position.offset() > commit.getOffset())
                 .isPresent();
+    }
+
+    // A test's records must not come again during the next test.
+    private boolean isOfThisTest(Position position, Set<String> clientIds) {
+        return clientIds.stream()
+                .flatMap(id -> reader(id, position.topic(), position.partition()).stream())
+                .allMatch(one -> position.offset() > fetchedEarlier.getOrDefault(one, 0L));
     }
 
     // With auto.offset.reset=latest, a partition without a commit begins at its end again after a
@@ -234,7 +293,7 @@ final class Occasions {
                 new Occasion(
                         Step.HEARTBEAT,
                         group,
-                        List.of(new Option(REBALANCE, new Reject(error), what))));
+                        List.of(new Option(REBALANCE, new Reject(error), what, REVOKED))));
     }
 
     private static String member(String clientId, String group) {

@@ -3,5 +3,5 @@ package proglog.kafka.faults;
 /// A fault that has struck, in words for the author of an application. Immutable.
 ///
 /// @param what one line
-/// @param meaning what a correct application does about it; empty for a user's own rule
+/// @param meaning what the application must be ready for; empty if that is nothing, and for a rule
 public record Strike(String what, String meaning) {}

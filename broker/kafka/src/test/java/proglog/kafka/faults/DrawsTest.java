@@ -18,8 +18,8 @@ final class DrawsTest {
 
     private static final List<Option> OPTIONS =
             List.of(
-                    new Option(DrawnFault.LOST_ACK, new FaultRule.LoseResponse(), "lost"),
-                    new Option(DrawnFault.DISCONNECT, new FaultRule.Disconnect(), "dropped"));
+                    new Option(DrawnFault.LOST_ACK, new FaultRule.LoseResponse(), "lost", ""),
+                    new Option(DrawnFault.DISCONNECT, new FaultRule.Disconnect(), "dropped", ""));
 
     private static Draws draws(String plan) {
         return new Draws(DrawPlan.parse(plan, 1).orElseThrow(), _ -> List.of(), _ -> {});
@@ -31,7 +31,7 @@ final class DrawsTest {
         IntStream.rangeClosed(1, steps)
                 .forEach(number ->
                         draws.draw(List.of(new Occasion(step, subject, OPTIONS)))
-                                .ifPresent(option -> all.add(number + " " + option.what())));
+                                .ifPresent(option -> all.add(number + " " + option.kind().word())));
         return all;
     }
 
@@ -44,13 +44,13 @@ final class DrawsTest {
 
         assertThat(runs)
                 .allSatisfy(run -> {
-                    assertThat(run).startsWith("1 lost");
+                    assertThat(run).startsWith("1 lost-ack");
                     var numbers =
                             run.stream().map(one -> Integer.valueOf(one.split(" ", 2)[0])).toList();
                     assertThat(numbers).noneMatch(number -> numbers.contains(number + 1));
                 });
         assertThat(runs.stream().mapToInt(List::size).average().orElseThrow()).isBetween(2.0, 3.5);
-        assertThat(runs.stream().flatMap(List::stream)).anyMatch(one -> one.endsWith("dropped"));
+        assertThat(runs.stream().flatMap(List::stream)).anyMatch(one -> one.endsWith("disconnect"));
     }
 
     @Test
@@ -74,8 +74,8 @@ final class DrawsTest {
 
         assertThat(strikes(draws, Step.COMMIT, "checker", 1000)).isEmpty();
         assertThat(strikes(draws, Step.COMMIT, "billing", 1000))
-                .startsWith("1 dropped")
-                .allMatch(one -> one.endsWith("dropped"));
+                .startsWith("1 disconnect")
+                .allMatch(one -> one.endsWith("disconnect"));
     }
 
     @ParameterizedTest
