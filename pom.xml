@@ -122,7 +122,7 @@
     <jraft.version>1.4.1</jraft.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <kafka.version>4.3.2</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <kafka.oldest.version>3.9.1</kafka.oldest.version>
     <lincheck.version>3.7</lincheck.version>
     <logback.version>1.6.10</logback.version>

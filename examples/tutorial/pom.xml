@@ -18,7 +18,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <version>1.7.36</version>
+      <version>1.7.36</version> <!-- that of the slf4j-api which Kafka's client brings -->
     </dependency>
   </dependencies>
 

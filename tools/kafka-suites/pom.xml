@@ -21,7 +21,7 @@
     <junit.version>5.13.1</junit.version>
     <!-- The newest release of that jar which resolves. Its tests run with the clients of kafka.version. -->
     <kafka.client-tests.version>4.3.1</kafka.client-tests.version>
-    <mockito.version>5.20.0</mockito.version>
+    <mockito.version>5.24.0</mockito.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Kafka's tests come with the libraries that their makers have chosen, and are started by name. -->

@@ -16,8 +16,6 @@
   <description>Kafka's clients and tools, run against a local cluster.</description>
 
   <properties>
-    <!-- The newest, whatever the nodes have. -->
-    <kafka.version>4.4.0</kafka.version>
     <spring-kafka.version>4.2.1</spring-kafka.version>
     <tests.flags>-XX:-UseZGC -XX:+UseSerialGC</tests.flags>
     <tests.phase>integration-test</tests.phase>

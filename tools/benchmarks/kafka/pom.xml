@@ -15,13 +15,13 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>4.3.2</version>
+      <version>4.4.0</version>
     </dependency>
     <!-- what it says goes to standard error, so to a file -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>1.7.36</version>
+      <version>1.7.36</version> <!-- that of the slf4j-api which Kafka's client brings -->
     </dependency>
   </dependencies>
 

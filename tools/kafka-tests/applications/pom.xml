@@ -13,7 +13,7 @@
 
   <properties>
     <!-- The release whose requests a node serves: KafkaOracleTest compares the node with this broker. -->
-    <kafka.version>4.3.2</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
   </properties>
 
   <dependencies>
@@ -45,7 +45,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>1.7.36</version>
+      <version>1.7.36</version> <!-- that of the slf4j-api which Kafka's client brings -->
     </dependency>
   </dependencies>
 

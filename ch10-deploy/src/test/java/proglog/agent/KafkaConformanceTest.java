@@ -152,7 +152,7 @@ final class KafkaConformanceTest {
                         "min.insync.replicas=1",
                         "log.retention.ms=-1",
                         "log.cleanup.policy=delete",
-                        "inter.broker.protocol.version=4.3-IV0");
+                        "inter.broker.protocol.version=4.4-IV2");
     }
 
     @Test

@@ -312,7 +312,10 @@ final class Apis {
         short version = request.version();
         caller.meet(Place.REQUEST);
         return switch (body.data()) {
-            case ApiVersionsRequestData _ -> withFeatures(served(arrival).response());
+            case ApiVersionsRequestData data -> {
+                metadata.requireIntended(data);
+                yield withFeatures(served(arrival).response());
+            }
             case SaslHandshakeRequestData _, SaslAuthenticateRequestData _ ->
                     throw noLogin(arrival);
             case MetadataRequestData _ ->

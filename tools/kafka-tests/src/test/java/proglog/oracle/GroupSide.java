@@ -54,6 +54,7 @@ final class GroupSide {
                                 List.of(
                                         new TxnOffsetCommitRequestTopic()
                                                 .setName(topic)
+                                                .setTopicId(side.topicId())
                                                 .setPartitions(List.of(partition))));
         if (!as.equals("none")) {
             request.setMemberId(as.equals("stranger") ? "stranger" : member)

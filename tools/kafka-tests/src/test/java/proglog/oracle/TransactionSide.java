@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -198,7 +199,7 @@ final class TransactionSide implements AutoCloseable {
                 .add(
                         new TopicProduceData()
                                 .setName(topic)
-                                .setTopicId(RankedPartition.topicId(connection, topic))
+                                .setTopicId(topicId())
                                 .setPartitionData(List.of(data)));
         var response = (ProduceResponseData) call(request, version);
         long offset =
@@ -316,5 +317,9 @@ final class TransactionSide implements AutoCloseable {
     public void close() {
         ofProducers.values().forEach(Connection::close);
         connection.close();
+    }
+
+    Uuid topicId() {
+        return RankedPartition.topicId(connection, topic);
     }
 }

@@ -2,6 +2,7 @@ package proglog.kafka.admin;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
@@ -46,6 +48,24 @@ public record MetadataApi(
 
     private static final String NOT_CREATED = "the topic '%s' is not created on first use: %s";
     private static final short NAME_MAY_LACK_FROM = 12;
+
+    /// Rejects a client that means another cluster or broker, whose address this node has now. That
+    /// client then begins again with its bootstrap servers (KIP-1242).
+    public void requireIntended(ApiVersionsRequestData request) {
+        boolean namesBroker = request.nodeId() != -1;
+        if ((request.clusterId() != null) != namesBroker) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "name both the cluster and the node, or neither");
+        }
+        if (namesBroker
+                && (!clusterId.equals(request.clusterId())
+                        || (metadata.awaitLoaded(Deadline.after(Duration.ZERO))
+                                && request.nodeId() != Brokers.of(metadata).id(metadata.self())))) {
+            throw Errors.REBOOTSTRAP_REQUIRED.exception(
+                    "the client means the broker %s of the cluster '%s', which is not at this address"
+                            .formatted(request.nodeId(), request.clusterId()));
+        }
+    }
 
     // Every node takes changes of topics, so each names itself as the controller.
     public MetadataResponseData describe(MetadataRequest request, Caller caller, Arrival arrival) {

@@ -153,7 +153,7 @@ record Mentions(TopicIds ids) {
                             data.topics(),
                             topic ->
                                     Mention.of(
-                                            topic.name(),
+                                            ids.name(topic.name(), topic.topicId()),
                                             topic.partitions(),
                                             one -> one.partitionIndex()));
             case OffsetDeleteRequestData data ->

@@ -200,13 +200,13 @@ final class Occasions {
                                                 one.committedOffset())));
     }
 
-    private static Stream<Position> positions(TxnOffsetCommitRequestData request) {
+    private Stream<Position> positions(TxnOffsetCommitRequestData request) {
         return request.topics().stream()
                 .flatMap(topic ->
                         topic.partitions().stream()
                                 .map(one ->
                                         new Position(
-                                                topic.name(),
+                                                ids.name(topic.name(), topic.topicId()),
                                                 one.partitionIndex(),
                                                 one.committedOffset())));
     }

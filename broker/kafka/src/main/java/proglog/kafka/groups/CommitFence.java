@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.function.LongToIntFunction;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.jspecify.annotations.Nullable;
 import proglog.topics.v1.Ownership;
 
@@ -49,17 +50,28 @@ public record CommitFence(
 
     /// Rejects a TxnOffsetCommit of a former member. A producer need not name a member at all.
     /// Returns the log epoch to store with each offset.
-    public LongToIntFunction requireMayCommitInTransaction(Collection<Long> partitions) {
+    public LongToIntFunction requireMayCommitInTransaction(
+            short version, Collection<Long> partitions) {
         boolean isAnonymous = epoch < 0 && memberId.isEmpty() && instanceId == null;
         if (isAnonymous || (epoch < 0 && !led.hasMembers(name))) {
             return led::logEpoch;
         }
         Optional<EpochGroup> found = led.findEpochGroup(name);
         if (found.isPresent()) {
+            EpochMember member = found.get().member(memberId, null);
+            boolean isStale =
+                    !member.isClassic()
+                            && TxnOffsetCommitRequest.supportsStaleMemberEpochError(version);
             return requireOwner(
-                    found.get().member(memberId, null), partitions, Errors.ILLEGAL_GENERATION);
+                    member,
+                    partitions,
+                    isStale ? Errors.STALE_MEMBER_EPOCH : Errors.ILLEGAL_GENERATION);
         }
-        ConsumerGroup group = classic(Errors.ILLEGAL_GENERATION);
+        ConsumerGroup group =
+                classic(
+                        TxnOffsetCommitRequest.supportsGroupIdNotFoundError(version)
+                                ? Errors.GROUP_ID_NOT_FOUND
+                                : Errors.ILLEGAL_GENERATION);
         group.hear(memberId, epoch, led.now());
         return group::logEpoch;
     }

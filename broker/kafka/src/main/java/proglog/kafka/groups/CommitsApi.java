@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
@@ -33,6 +32,7 @@ import proglog.Deadline;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.Limits;
+import proglog.kafka.protocol.RequestedTopic;
 import proglog.kafka.protocol.TopicIds;
 import proglog.topics.MetadataCache;
 import proglog.topics.access.Need;
@@ -64,7 +64,12 @@ public record CommitsApi(MetadataCache metadata, TopicIds ids, Coordinator coord
                             .setName(topic.name())
                             .setTopicId(topic.topicId());
             response.topics().add(ofTopic);
-            IntToLongFunction partitionIds = partitionIds(topic, isById, caller);
+            IntToLongFunction partitionIds =
+                    partitionIds(
+                            new RequestedTopic(
+                                    topic.name(), Optional.of(topic.topicId()).filter(_ -> isById)),
+                            topic.partitions().stream().mapToInt(one -> one.partitionIndex()),
+                            caller);
             for (var partition : topic.partitions()) {
                 var result =
                         new OffsetCommitResponsePartition()
@@ -98,16 +103,15 @@ public record CommitsApi(MetadataCache metadata, TopicIds ids, Coordinator coord
         return response;
     }
 
-    // Returns the id of each partition of `topic`, by its index, or fails for that partition.
-    private IntToLongFunction partitionIds(
-            OffsetCommitRequestTopic topic, boolean isById, Caller caller) {
-        IntStream wanted = topic.partitions().stream().mapToInt(one -> one.partitionIndex());
-        if (!isById) {
-            learnOf(topic.name(), wanted);
+    /// Returns the id of each partition of `topic`, by its index, or fails for that partition.
+    /// Refreshes the catalogue if it lacks one of the `wanted` indexes.
+    public IntToLongFunction partitionIds(RequestedTopic topic, IntStream wanted, Caller caller) {
+        if (topic.id().isEmpty()) {
+            learnOf(metadata.partitions(topic.name()), wanted);
             return index -> id(topic.name(), index, caller);
         }
-        learnOf(ids.partitions(topic.topicId()), wanted);
-        List<PartitionEntry> partitions = ids.partitions(topic.topicId());
+        learnOf(ids.partitions(topic.id().get()), wanted);
+        List<PartitionEntry> partitions = ids.partitions(topic.id().get());
         return index -> {
             if (partitions.isEmpty()) {
                 throw KafkaErrors.unknown(metadata, Errors.UNKNOWN_TOPIC_ID);
@@ -119,11 +123,6 @@ public record CommitsApi(MetadataCache metadata, TopicIds ids, Coordinator coord
             }
             return partitions.get(index).getId();
         };
-    }
-
-    /// Refreshes the catalogue if it lacks one of these partitions of `topic`.
-    public void learnOf(String topic, IntStream partitions) {
-        learnOf(metadata.partitions(topic), partitions);
     }
 
     private void learnOf(List<PartitionEntry> known, IntStream wanted) {
@@ -222,7 +221,7 @@ public record CommitsApi(MetadataCache metadata, TopicIds ids, Coordinator coord
         var _ = Deadline.after(Limits.PATIENCE).await(done);
     }
 
-    public long id(String topic, int partition, Caller caller) {
+    private long id(String topic, int partition, Caller caller) {
         caller.require(Need.CONSUME, topic);
         caller.meet(topic, partition);
         return metadata.partition(topic, partition)

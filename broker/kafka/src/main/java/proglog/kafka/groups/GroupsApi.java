@@ -359,7 +359,9 @@ public record GroupsApi(BrokerSettings settings, Coordinator coordinator, Growth
                         caller.require(Need.DELETE_GROUP, name);
                         new GroupDeletions(coordinator).deleteGroup(name);
                     },
-                    error -> result.setErrorCode(error.error().code()));
+                    error ->
+                            result.setErrorCode(error.error().code())
+                                    .setErrorMessage(error.message()));
         }
         parts.run();
         return response;

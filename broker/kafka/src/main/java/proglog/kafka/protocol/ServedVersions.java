@@ -12,13 +12,13 @@ public enum ServedVersions {
     WITH_SASL;
 
     /// The release of Kafka whose clients find all their versions of each request that is served.
-    public static final String KAFKA_RELEASE = "4.3-IV0";
+    public static final String KAFKA_RELEASE = "4.4-IV2";
 
     // The numbers are written out, so that a new library offers no version that no handler knows.
     private static final Map<ApiKeys, Integer> LATEST =
             new EnumMap<>(
                     Map.ofEntries(
-                            Map.entry(ApiKeys.API_VERSIONS, 4),
+                            Map.entry(ApiKeys.API_VERSIONS, 5),
                             Map.entry(ApiKeys.SASL_HANDSHAKE, 1),
                             Map.entry(ApiKeys.SASL_AUTHENTICATE, 2),
                             Map.entry(ApiKeys.METADATA, 13),
@@ -41,7 +41,7 @@ public enum ServedVersions {
                             Map.entry(ApiKeys.INIT_PRODUCER_ID, 5),
                             Map.entry(ApiKeys.ADD_PARTITIONS_TO_TXN, 3),
                             Map.entry(ApiKeys.ADD_OFFSETS_TO_TXN, 4),
-                            Map.entry(ApiKeys.TXN_OFFSET_COMMIT, 5),
+                            Map.entry(ApiKeys.TXN_OFFSET_COMMIT, 6),
                             Map.entry(ApiKeys.END_TXN, 5),
                             Map.entry(ApiKeys.WRITE_TXN_MARKERS, 2),
                             Map.entry(ApiKeys.DESCRIBE_TRANSACTIONS, 0),
@@ -59,13 +59,13 @@ public enum ServedVersions {
                             Map.entry(ApiKeys.CONSUMER_GROUP_HEARTBEAT, 1),
                             Map.entry(ApiKeys.CONSUMER_GROUP_DESCRIBE, 1),
                             Map.entry(ApiKeys.SHARE_GROUP_HEARTBEAT, 1),
-                            Map.entry(ApiKeys.STREAMS_GROUP_HEARTBEAT, 0),
+                            Map.entry(ApiKeys.STREAMS_GROUP_HEARTBEAT, 1),
                             Map.entry(ApiKeys.OFFSET_COMMIT, 10),
                             Map.entry(ApiKeys.OFFSET_FETCH, 10),
                             Map.entry(ApiKeys.OFFSET_DELETE, 0),
                             Map.entry(ApiKeys.LIST_GROUPS, 5),
                             Map.entry(ApiKeys.DESCRIBE_GROUPS, 6),
-                            Map.entry(ApiKeys.DELETE_GROUPS, 2),
+                            Map.entry(ApiKeys.DELETE_GROUPS, 3),
                             Map.entry(ApiKeys.CREATE_TOPICS, 7),
                             Map.entry(ApiKeys.CREATE_PARTITIONS, 3),
                             Map.entry(ApiKeys.DELETE_TOPICS, 6),

@@ -3,6 +3,8 @@ package proglog.kafka.transactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntToLongFunction;
 import java.util.function.LongToIntFunction;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
@@ -10,6 +12,7 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetComm
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import proglog.kafka.groups.CommitFence;
 import proglog.kafka.groups.CommitsApi;
 import proglog.kafka.groups.Coordinator;
@@ -18,6 +21,7 @@ import proglog.kafka.groups.GroupsApi;
 import proglog.kafka.produce.Presence;
 import proglog.kafka.protocol.Caller;
 import proglog.kafka.protocol.KafkaErrors;
+import proglog.kafka.protocol.RequestedTopic;
 import proglog.kafka.protocol.TransactionErrors;
 import proglog.topics.Transactions;
 import proglog.topics.v1.Group;
@@ -37,17 +41,22 @@ public record TransactionOffsetsApi(
             TxnOffsetCommitRequestData request, short version, Caller caller, Presence presence) {
         TransactionsApi.require(request.transactionalId(), caller);
         GroupsApi.requireForCommits(request.groupId(), caller);
-        request.topics()
-                .forEach(topic ->
-                        commits.learnOf(
-                                topic.name(),
-                                topic.partitions().stream().mapToInt(one -> one.partitionIndex())));
+        boolean isById = TxnOffsetCommitResponse.useTopicIds(version);
         var response = new TxnOffsetCommitResponseData();
         Group.Builder change = Group.newBuilder().setName(request.groupId());
         List<TxnOffsetCommitResponsePartition> valid = new ArrayList<>();
         for (var topic : request.topics()) {
-            var ofTopic = new TxnOffsetCommitResponseTopic().setName(topic.name());
+            var ofTopic =
+                    new TxnOffsetCommitResponseTopic()
+                            .setName(topic.name())
+                            .setTopicId(topic.topicId());
             response.topics().add(ofTopic);
+            IntToLongFunction partitionIds =
+                    commits.partitionIds(
+                            new RequestedTopic(
+                                    topic.name(), Optional.of(topic.topicId()).filter(_ -> isById)),
+                            topic.partitions().stream().mapToInt(one -> one.partitionIndex()),
+                            caller);
             for (var partition : topic.partitions()) {
                 var result =
                         new TxnOffsetCommitResponsePartition()
@@ -55,7 +64,7 @@ public record TransactionOffsetsApi(
                 ApiError error =
                         KafkaErrors.ofGroup(() -> {
                             change.putCommits(
-                                    commits.id(topic.name(), partition.partitionIndex(), caller),
+                                    partitionIds.applyAsLong(partition.partitionIndex()),
                                     CommitsApi.commit(
                                                     partition.committedOffset(),
                                                     partition.committedLeaderEpoch(),
@@ -91,12 +100,12 @@ public record TransactionOffsetsApi(
     private void store(TxnOffsetCommitRequestData request, short version, Group.Builder change) {
         Group offsets =
                 coordinator.with(led -> {
-                    LongToIntFunction epochs = requireMember(led, request, change);
+                    LongToIntFunction epochs = requireMember(led, request, version, change);
                     CommitsApi.requireRoom(
                             led,
                             led.stored(request.groupId()),
                             change,
-                            request.generationId() >= 0);
+                            request.generationIdOrMemberEpoch() >= 0);
                     Map.copyOf(change.getCommitsMap())
                             .forEach((id, commit) ->
                                     change.putCommits(
@@ -114,20 +123,23 @@ public record TransactionOffsetsApi(
                         version >= ADDS_FROM,
                         propose ->
                                 coordinator.with(led -> {
-                                    var _ = requireMember(led, request, change);
+                                    var _ = requireMember(led, request, version, change);
                                     return propose.get();
                                 }),
                         TransactionsApi.deadline());
     }
 
     private static LongToIntFunction requireMember(
-            Coordinator.Term led, TxnOffsetCommitRequestData request, Group.Builder change) {
+            Coordinator.Term led,
+            TxnOffsetCommitRequestData request,
+            short version,
+            Group.Builder change) {
         return new CommitFence(
                         led,
                         request.groupId(),
                         request.memberId(),
                         request.groupInstanceId(),
-                        request.generationId())
-                .requireMayCommitInTransaction(change.getCommitsMap().keySet());
+                        request.generationIdOrMemberEpoch())
+                .requireMayCommitInTransaction(version, change.getCommitsMap().keySet());
     }
 }

@@ -84,9 +84,13 @@ final class EpochGroupsTest {
     }
 
     private Errors commitInTransaction(String member, int epoch, Long... partitions) {
+        return commitInTransaction(5, member, epoch, partitions);
+    }
+
+    private Errors commitInTransaction(int version, String member, int epoch, Long... partitions) {
         return error(led ->
                 new CommitFence(led, GROUP, member, null, epoch)
-                        .requireMayCommitInTransaction(Set.of(partitions)));
+                        .requireMayCommitInTransaction((short) version, Set.of(partitions)));
     }
 
     private void storeClassic(Member... members) {
@@ -162,6 +166,7 @@ final class EpochGroupsTest {
         assertThat(commit("", -1, FIRST)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         assertThat(commitInTransaction("ann", 2, FIRST)).isEqualTo(Errors.NONE);
         assertThat(commitInTransaction("ann", 3, SECOND)).isEqualTo(Errors.ILLEGAL_GENERATION);
+        assertThat(commitInTransaction(6, "ann", 3, SECOND)).isEqualTo(Errors.STALE_MEMBER_EPOCH);
         assertThat(commitInTransaction("bob", 3, SECOND)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
         assertThat(commitInTransaction("", -1, FIRST)).isEqualTo(Errors.NONE);
     }
@@ -204,7 +209,7 @@ final class EpochGroupsTest {
     private int logEpoch(String member, int epoch) {
         return coordinator.with(led ->
                 new CommitFence(led, GROUP, member, null, epoch)
-                        .requireMayCommitInTransaction(Set.of(FIRST))
+                        .requireMayCommitInTransaction((short) 5, Set.of(FIRST))
                         .applyAsInt(FIRST));
     }
 

@@ -181,8 +181,8 @@ final class RetriedErrorsTest {
                     Stream.of(RETRIED.getOrDefault(request.api(), "").split(" "))
                             .map(WORDS::get)
                             .collect(Collectors.toCollection(ArrayList::new));
-            if (request.equals(new Served(ApiKeys.TXN_OFFSET_COMMIT, (short) 5))) {
-                retried.add(Errors.CONCURRENT_TRANSACTIONS); // only Java's client 4 sends it
+            if (request.api() == ApiKeys.TXN_OFFSET_COMMIT && request.version() >= 5) {
+                retried.add(Errors.CONCURRENT_TRANSACTIONS); // only Java's client 4 sends those
             }
             for (Errors failure : failures) {
                 assertThat(sent(request, failure)).as("%s in %s", failure, request).isIn(retried);

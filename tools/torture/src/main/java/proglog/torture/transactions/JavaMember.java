@@ -1,6 +1,7 @@
 package proglog.torture.transactions;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -26,7 +28,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.kafka.common.utils.AppInfoParser;
 
 /// The program of an [OtherMember] for Java's client 3, so it may call only what that client has.
 /// Any error of the consumer other than a timeout ends it. For one thread only.
@@ -64,8 +65,12 @@ final class JavaMember {
     }
 
     /// Runs a member with the arguments that [OtherMember] describes.
-    public static void main(String... arguments) throws InterruptedException {
-        IO.println("is Java's client " + AppInfoParser.getVersion());
+    public static void main(String... arguments) throws IOException, InterruptedException {
+        Properties client = new Properties(); // the class that reads it has moved between releases
+        try (var in = JavaMember.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+            client.load(in);
+        }
+        IO.println("is Java's client " + client.getProperty("version"));
         var member =
                 new JavaMember(
                         arguments[0], arguments[1], arguments[2], arguments[3], arguments[4]);
