@@ -214,6 +214,20 @@ final class FaultsTest {
         assertThat(fault.hits()).isOne();
     }
 
+    // librdkafka's group leader would assign nothing, and never look again.
+    @Test
+    void aTopicWithoutLeadersKeepsItsPartitions() {
+        broker.on("Metadata").topic("left").always().respondWith("LEADER_NOT_AVAILABLE");
+
+        try (var producer = clients.producer(Map.of())) {
+            assertThat(producer.partitionsFor("left"))
+                    .hasSize(2)
+                    .allMatch(partition -> partition.leader() == null);
+            assertThat(producer.partitionsFor("right"))
+                    .allMatch(partition -> partition.leader() != null);
+        }
+    }
+
     @Test
     void anErrorForMetadataWithoutATopicReachesTheProducer() {
         broker.on("Metadata").always().respondWith("TOPIC_AUTHORIZATION_FAILED");

@@ -102,6 +102,7 @@ def copy(topic: str, target: str, protocol: str, count: str) -> None:
             producer.begin_transaction()
             for record in records:
                 producer.produce(target, record.value(), partition=record.partition())
+            producer.flush(CALL_SECONDS)  # or the next call would hide the cause of a failure
             producer.send_offsets_to_transaction(following(records), consumer.consumer_group_metadata(), CALL_SECONDS)
             producer.commit_transaction(CALL_SECONDS)
 

@@ -12,6 +12,8 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.kafka.network.Brokers;
 import proglog.kafka.protocol.Caller;
+import proglog.kafka.protocol.InjectedError;
+import proglog.kafka.protocol.InjectedError.Place;
 import proglog.kafka.protocol.KafkaErrors;
 import proglog.kafka.protocol.TopicIds;
 import proglog.topics.MetadataCache;
@@ -104,13 +106,21 @@ record TopicView(MetadataCache metadata, Caller caller, boolean isCurrent, boole
             throw ifMissing.exception();
         }
         topic.setName(partitions.getFirst().getName()).setTopicId(TopicIds.of(partitions));
+        boolean hasLeaders =
+                caller.injected()
+                        .filter(error ->
+                                error.isAt(Place.LEADER, topic.name(), InjectedError.NO_PARTITION))
+                        .isEmpty();
         for (PartitionEntry partition : partitions) {
             topic.partitions()
-                    .add(describe(partition, brokers).setPartitionIndex(topic.partitions().size()));
+                    .add(
+                            describe(partition, hasLeaders, brokers)
+                                    .setPartitionIndex(topic.partitions().size()));
         }
     }
 
-    private MetadataResponsePartition describe(PartitionEntry partition, Brokers brokers) {
+    private MetadataResponsePartition describe(
+            PartitionEntry partition, boolean mayHaveLeader, Brokers brokers) {
         List<String> replicas =
                 partition.getReplicasList().stream().map(ReplicaEntry::getNode).toList();
         MetadataResponsePartition result =
@@ -122,7 +132,8 @@ record TopicView(MetadataCache metadata, Caller caller, boolean isCurrent, boole
                                         .filter(node -> !brokers.isListed(node))
                                         .map(brokers::id)
                                         .toList());
-        Optional<MetadataCache.Leader> leader = metadata.leader(partition);
+        Optional<MetadataCache.Leader> leader =
+                metadata.leader(partition).filter(_ -> mayHaveLeader);
         if (leader.isPresent() && brokers.isListed(leader.get().name())) {
             return result.setLeaderId(brokers.id(leader.get().name()))
                     .setLeaderEpoch((int) leader.get().term());

@@ -76,7 +76,11 @@ record FaultRule(Choice choice, OptionalInt times, Effect effect) {
     }
 
     private static boolean hasPlace(InjectedError error, List<Mention> mentions) {
-        Place named = error.place() == Place.APPEND ? Place.TOPIC : error.place();
+        Place named =
+                switch (error.place()) {
+                    case LEADER, APPEND -> Place.TOPIC;
+                    case REQUEST, TOPIC, GROUP, TRANSACTION, SESSION -> error.place();
+                };
         return named == Place.REQUEST || mentions.stream().anyMatch(one -> one.place() == named);
     }
 
@@ -94,7 +98,7 @@ record FaultRule(Choice choice, OptionalInt times, Effect effect) {
                                 .or(() -> choice.group().map(_ -> Place.GROUP)));
         return Optional.of(
                 switch (place) {
-                    case TOPIC, APPEND ->
+                    case TOPIC, LEADER, APPEND ->
                             new InjectedError(
                                     error, place, choice.topic(), choice.partition(), reason);
                     case GROUP ->

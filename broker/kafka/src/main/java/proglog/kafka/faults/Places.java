@@ -138,6 +138,7 @@ final class Places {
                             || api == INIT_PRODUCER_ID
                             || api == PRODUCE;
             case SESSION -> api == FETCH;
+            case LEADER -> api == METADATA;
             case APPEND -> api == PRODUCE;
         };
     }
@@ -195,6 +196,8 @@ final class Places {
                             INVALID_FETCH_SESSION_EPOCH,
                             FETCH_SESSION_TOPIC_ID_ERROR ->
                             Place.SESSION;
+                    // A topic with this error would have no partitions to assign.
+                    case LEADER_NOT_AVAILABLE -> api == METADATA ? Place.LEADER : null;
                     // A leader appends first, and then waits for its followers.
                     case NOT_ENOUGH_REPLICAS_AFTER_APPEND, REQUEST_TIMED_OUT ->
                             api == PRODUCE ? Place.APPEND : null;

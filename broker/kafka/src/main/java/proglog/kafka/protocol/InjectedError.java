@@ -27,17 +27,21 @@ public record InjectedError(
         TRANSACTION,
         /// Where a fetch continues its session.
         SESSION,
+        /// Where it looks up a partition's leader, for a response that names it.
+        LEADER,
         /// When a partition has stored a batch.
         APPEND
     }
 
-    /// Whether the error concerns `resolved`, which is a name at its place, and that partition.
-    public boolean concerns(String resolved, int index) {
-        return name.map(resolved::equals).orElse(true) && partition.orElse(index) == index;
+    /// Whether the error is for the name `resolved` `at` that place, and for that partition.
+    public boolean isAt(Place at, String resolved, int index) {
+        return at == place
+                && name.map(resolved::equals).orElse(true)
+                && partition.orElse(index) == index;
     }
 
     void meet(Place at, String resolved, int index) {
-        if (at == place && concerns(resolved, index)) {
+        if (isAt(at, resolved, index)) {
             throw error.exception(reason);
         }
     }
