@@ -249,6 +249,9 @@ final class ConsoleRecordsTest {
         NamedLog log = root.logs().create(topic);
         Browser browser = open(view);
         browser.awaitText("main", view.startsWith("nodes") ? "none in panel" : "Add a header");
+        if (view.startsWith("nodes")) { // this table moves the button down when it arrives
+            browser.awaitText("#logs", topic);
+        }
 
         browser.click(form + " .go", 1);
         browser.awaitText(output, "offset 0");
