@@ -229,6 +229,17 @@ final class FaultsTest {
     }
 
     @Test
+    void aTopicThatIsAskedForByNameHasNoUnknownId() {
+        Fault fault = broker.on("Metadata").respondWith("UNKNOWN_TOPIC_ID");
+
+        try (var producer = clients.producer(Map.of())) {
+            assertThat(producer.partitionsFor("left")).hasSize(2);
+        }
+
+        assertThat(fault.hits()).isZero();
+    }
+
+    @Test
     void anErrorForMetadataWithoutATopicReachesTheProducer() {
         broker.on("Metadata").always().respondWith("TOPIC_AUTHORIZATION_FAILED");
 

@@ -1,6 +1,7 @@
 """The application of Application.java, on librdkafka: <servers> <client id> <method> <its arguments>."""
 
 import faulthandler
+import os
 import sys
 from collections.abc import Callable
 
@@ -22,23 +23,28 @@ COMMON: dict[str, str | int] = {
 }
 
 
+def say(*words: object) -> None:
+    """With one write, because librdkafka's log shares the output."""
+    os.write(1, (" ".join(map(str, words)) + "\n").encode())
+
+
 def produce(topic: str, partitions: str, records: str) -> None:
     def delivered(error: KafkaError | None, record: Message) -> None:
-        print(record.value().decode() + (f":{error.code()}" if error else ""))
+        say(record.value().decode() + (f":{error.code()}" if error else ""))
 
-    producer = Producer({**COMMON, "enable.idempotence": True, "batch.num.messages": 1, "error_cb": print})
+    producer = Producer({**COMMON, "enable.idempotence": True, "batch.num.messages": 1, "error_cb": say})
     for number in range(int(records)):
         for partition in range(int(partitions)):
             value = f"{partition}:{number}"
             try:
                 producer.produce(topic, value, partition=partition, on_delivery=delivered)
             except KafkaException as failure:
-                print(f"{value}:{failure.args[0].code()}")
+                say(f"{value}:{failure.args[0].code()}")
     while len(producer):
         try:
             producer.flush()
         except KafkaException as fatal:  # the remaining reports follow
-            print("failed:", fatal)
+            say("failed:", fatal)
 
 
 def process(topic: str, group: str, protocol: str, count: int, work: Callable[[Consumer, list[Message]], None]) -> None:
@@ -55,10 +61,14 @@ def process(topic: str, group: str, protocol: str, count: int, work: Callable[[C
         "fetch.error.backoff.ms": 5,
         "coordinator.query.interval.ms": 100,
     })
+    assignments: list[list[TopicPartition]] = []
     try:
-        consumer.subscribe([topic])
+        consumer.subscribe([topic], on_assign=lambda _, partitions: assignments.append(partitions))
         while True:
             records = consumer.consume(5, 0.05)
+            # A classic leader that is told once that the topic is unknown assigns nothing, and never looks again.
+            if classic and assignments and not assignments[-1]:
+                raise KafkaException("the assignment is empty")
             for error in filter(None, (record.error() for record in records)):
                 raise KafkaException(error)
             if records:
@@ -79,14 +89,14 @@ def restarting(run: Callable[[], None]) -> None:
         try:
             return run()
         except KafkaException as failure:
-            print("restarting after", failure)
+            say("restarting after", failure)
     run()
 
 
 def consume(topic: str, group: str, protocol: str, count: str) -> None:
     def work(consumer: Consumer, records: list[Message]) -> None:
         for record in records:
-            print(f"{record.partition()}:{record.offset()}")
+            say(f"{record.partition()}:{record.offset()}")
         for result in consumer.commit(offsets=following(records), asynchronous=False):
             if result.error:
                 raise KafkaException(result.error)
@@ -113,5 +123,4 @@ def copy(topic: str, target: str, protocol: str, count: str) -> None:
 
 
 faulthandler.dump_traceback_later(PATIENCE_SECONDS, exit=True)
-sys.stdout.reconfigure(line_buffering=True)
 {"produce": produce, "consume": consume, "copy": copy}[method](*arguments)

@@ -2,6 +2,7 @@ package proglog.kafka.faults;
 
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -12,6 +13,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
+import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.jspecify.annotations.Nullable;
 import proglog.Deadline;
@@ -73,6 +75,9 @@ record Consequences(GroupControl groups, Transactions transactions) {
     /// of the other group protocol.
     boolean canBeTrue(Errors error, AbstractRequest request) {
         ApiKeys api = request.apiKey();
+        if (error == Errors.UNKNOWN_TOPIC_ID && request instanceof MetadataRequest asked) {
+            return asked.topicIds().stream().anyMatch(id -> !id.equals(Uuid.ZERO_UUID));
+        }
         return sender(request)
                 .map(sender ->
                         switch (error) {
