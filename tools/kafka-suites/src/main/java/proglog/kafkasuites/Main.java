@@ -32,8 +32,8 @@ public final class Main implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             description =
-                    "a suite of suites.txt, a class such as TransactionsTest, or a method such as"
-                            + " TransactionsTest.testBasicTransactions; by default all suites")
+                    "a suite of suites.txt, a class such as TopicCommandTest, or a method such as"
+                            + " TopicCommandTest.testCreate; by default all suites")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--jobs", description = "how many tests run at a time; by default 4")

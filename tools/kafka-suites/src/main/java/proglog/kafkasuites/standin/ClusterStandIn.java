@@ -171,6 +171,22 @@ final class ClusterStandIn implements ClusterInstance {
         throw new NeedsInternals("a controller");
     }
 
+    // Each client gets its certificate when it connects.
+    @Override
+    public Map<String, Object> setClientSslConfig(Map<String, Object> settings) {
+        return settings;
+    }
+
+    @Override
+    public void restartBroker(int id, Map<String, Object> settings) {
+        throw new NeedsInternals("a restart with other settings");
+    }
+
+    @Override
+    public void restartBrokersWithSwappedClientListenerPorts(int first, int second) {
+        throw new NeedsInternals("the brokers' sockets");
+    }
+
     @Override
     public ListenerName controllerListenerName() {
         throw new NeedsInternals("a controller's listener");

@@ -15,8 +15,6 @@ import kafka.server.KafkaConfig;
 import net.bytebuddy.implementation.bind.annotation.Argument;
 import net.bytebuddy.implementation.bind.annotation.FieldValue;
 import net.bytebuddy.implementation.bind.annotation.This;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -53,21 +51,6 @@ public final class Hooks {
     public static scala.collection.immutable.Map<?, ?> createOffsetsTopicWithAdmin() {
         Stage.cluster().clients().awaitCoordinator();
         return scala.collection.immutable.Map.from(asScala(Map.of()));
-    }
-
-    public static void verifyLogStartOffsets(
-            scala.collection.Map<TopicPartition, Integer> expected) {
-        Admin admin = Stage.cluster().clients().admin();
-        asJava(expected)
-                .forEach((partition, offset) ->
-                        Cluster.await(
-                                "%s does not start at %s".formatted(partition, offset),
-                                () ->
-                                        admin.listOffsets(Map.of(partition, OffsetSpec.earliest()))
-                                                        .partitionResult(partition)
-                                                        .get()
-                                                        .offset()
-                                                == offset));
     }
 
     public static String bootstrapServers(Seq<KafkaBroker> brokers, ListenerName listener) {

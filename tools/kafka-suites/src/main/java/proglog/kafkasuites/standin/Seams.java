@@ -31,6 +31,7 @@ public final class Seams {
     private static final String SERVERS = "kafka.integration.KafkaServerTestHarness";
     private static final String UTILS = "kafka.utils.TestUtils$";
     private static final String REQUESTS = "kafka.server.BaseRequestTest";
+    private static final String GROUPS = "kafka.server.GroupCoordinatorBaseRequestTest";
     private static final String JUNIT = "org.apache.kafka.common.test.junit.";
 
     private final ClassFileLocator jars = ClassFileLocator.ForClassLoader.ofSystemLoader();
@@ -61,16 +62,14 @@ public final class Seams {
                 "controllerServer",
                 ExceptionMethod.throwing(NeedsInternals.class, "a controller"));
 
-        // One internal partition replaces two topics, and a cluster forms before its test begins.
+        // One internal partition replaces two topics.
         hook(UTILS, "createOffsetsTopicWithAdmin");
-        replace(UTILS, "createTransactionStateTopicWithAdmin", to("createOffsetsTopicWithAdmin"));
-        skip(UTILS, "waitUntilBrokerMetadataIsPropagated");
+        replace(GROUPS, "createTransactionStateTopic", to("createOffsetsTopicWithAdmin"));
 
         // What these read from a broker's memory is asked for by a request.
         hook(SERVERS, "getTopicIds", "getTopicNames", "ensureConsistentKRaftMetadata");
-        hook(UTILS, "waitUntilLeaderIsKnown", "awaitLeaderChange", "verifyTopicDeletion");
-        hook("kafka.api.TransactionsTest", "verifyLogStartOffsets");
-        replace("kafka.server.GroupCoordinatorBaseRequestTest", "getTopicIds", to("topicIds"));
+        hook(UTILS, "waitUntilLeaderIsKnown", "awaitLeaderChange");
+        replace(GROUPS, "getTopicIds", to("topicIds"));
 
         // Clients connect as the principal of their listener, and with versions that a node serves.
         hook(UTILS, "bootstrapServers");
