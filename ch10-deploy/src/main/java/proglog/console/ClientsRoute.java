@@ -26,7 +26,7 @@ record ClientsRoute(
         return ConsoleJson.response(new Clients(List.of(), List.of()));
     }
 
-    // Whoever may use a topic need not learn of the other clients, or of their denials.
+    // A viewer that may only use a topic must not learn of other clients, or of their denials.
     Response read(Request request) {
         Viewer viewer = new Viewer(request, rules);
         if (!viewer.permissions().has(Need.INSPECT_NODE, "")) {
