@@ -1,11 +1,14 @@
 package proglog.agent;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -18,7 +21,7 @@ import proglog.loadbalance.Proglog;
 import proglog.logs.v1.LogInfo;
 import proglog.logs.v1.Retention;
 
-/// What a replica costs, by the JDK's flight recorder. The syncs of the catalogue count, too.
+/// What a replica costs, by the JDK's flight recorder.
 @Tag("cluster")
 @Tag("long")
 final class BirthsTest {
@@ -30,22 +33,28 @@ final class BirthsTest {
 
     @TempDir Path folder;
 
+    /// @param own in the directories of the median partition's three replicas; the median leaves
+    ///   out the further elections of a busy machine
+    /// @param shared of the catalogues and of `logs/`, for each replica; 4 if claims shared none
+    private record Syncs(long own, double shared) {}
+
     private interface Work {
         void run() throws IOException;
     }
 
     @Test
-    void aReplicaTakesSixSyncsToCreateAndFiveToOpenAndNoThread() throws IOException {
+    void aReplicaTakesAFewSyncsToCreateAndToOpenAndNoThread() throws IOException {
         try (TestAgents agents = TestAgents.in(folder)) {
             agents.startThree();
             try (Proglog client = agents.connect("root")) {
-                double creating =
-                        syncsOfEach(() -> {
+                Syncs creating =
+                        syncsOf(() -> {
                             client.logs()
                                     .create("wide", Retention.getDefaultInstance(), PARTITIONS);
                             NAMES.forEach(name -> TestPartitions.awaitWhole(client, name, 3));
                         });
-                assertThat(creating).isBetween(4.0, 6.0);
+                assertThat(creating.own()).isBetween(12L, 13L);
+                assertThat(creating.shared()).isLessThan(2);
                 int unelected = 0;
                 for (String name : NAMES) {
                     LogInfo born = client.logs().describe(name);
@@ -57,22 +66,23 @@ final class BirthsTest {
                 assertThat(unelected).isGreaterThan(PARTITIONS / 2);
 
                 NODES.forEach(agents::stop);
-                double opening =
-                        syncsOfEach(() -> {
+                Syncs opening =
+                        syncsOf(() -> {
                             for (String node : NODES) {
                                 agents.launch(node);
                             }
                             NAMES.forEach(name -> TestPartitions.awaitWhole(client, name, 3));
                         });
 
-                assertThat(opening).isBetween(3.0, 5.0);
+                assertThat(opening.own()).isBetween(9L, 14L);
+                assertThat(opening.shared()).isLessThan(0.5);
                 NAMES.forEach(name ->
                         assertThat(TestPartitions.values(client.log(name))).containsExactly(name));
             }
         }
     }
 
-    private double syncsOfEach(Work work) throws IOException {
+    private Syncs syncsOf(Work work) throws IOException {
         Path file = folder.resolve("events.jfr");
         try (Recording recording = new Recording()) {
             recording.enable("jdk.FileForce").withoutThreshold().withoutStackTrace();
@@ -89,14 +99,21 @@ final class BirthsTest {
                         .filter(name -> name.contains("Disruptor") || name.contains("Scanner"))
                         .count();
         assertThat(queues).as("only default logs have threads").isLessThan(PARTITIONS);
-        long syncs =
+        List<Path> syncs =
                 events.stream()
                         .filter(event -> event.hasField("path"))
-                        .filter(event ->
-                                String.valueOf(event.getString("path"))
-                                        .startsWith(folder.toString()))
-                        .count();
-        System.out.printf("%s syncs for %s replicas%n", syncs, 3 * PARTITIONS);
-        return syncs / (3.0 * PARTITIONS);
+                        .map(event -> Path.of(String.valueOf(event.getString("path"))))
+                        .filter(path -> path.startsWith(folder))
+                        .map(folder::relativize)
+                        .toList();
+        Map<Path, Long> ofPartitions =
+                syncs.stream()
+                        .filter(path -> path.getNameCount() > 2 && path.getName(1).endsWith("logs"))
+                        .collect(groupingBy(path -> path.getName(2), counting()));
+        List<Long> own = ofPartitions.values().stream().sorted().toList();
+        long shared = syncs.size() - own.stream().mapToLong(Long::longValue).sum();
+        System.out.printf("%s shared syncs, and for each partition %s%n", shared, own);
+        assertThat(own).hasSize(PARTITIONS);
+        return new Syncs(own.get(PARTITIONS / 2), shared / (3.0 * PARTITIONS));
     }
 }
