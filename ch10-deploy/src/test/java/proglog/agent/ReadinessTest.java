@@ -1,8 +1,10 @@
 package proglog.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +18,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,11 +124,13 @@ final class ReadinessTest {
                             .setTopics(List.of(new MetadataRequestTopic().setName("orders")));
             try (RawKafka raw = kafka.raw("a", Optional.of("root"))) {
                 Deadline deadline = Deadline.after(Duration.ofMinutes(1));
-                Map<String, Errors> errors = Map.of();
-                while (errors.isEmpty() && !deadline.hasPassed()) { // until b has missed a report
-                    errors = ((MetadataResponse) raw.call(asked, 12)).errors();
-                }
-                assertThat(errors).containsEntry("orders", Errors.LEADER_NOT_AVAILABLE);
+                assertThatExceptionOfType(EOFException.class)
+                        .isThrownBy(() -> {
+                            while (!deadline.hasPassed()) { // until b has missed a report
+                                assertThat(((MetadataResponse) raw.call(asked, 12)).errors())
+                                        .isEmpty();
+                            }
+                        });
             }
         }
     }

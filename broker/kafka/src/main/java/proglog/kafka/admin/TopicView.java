@@ -41,11 +41,17 @@ record TopicView(MetadataCache metadata, Caller caller, boolean isCurrent, boole
 
     /// The sorted names of all topics that the client may see.
     List<String> names() {
-        if (!isUsable) { // a list has no field for an error
-            throw new LogUnavailableException(
-                    "this node cannot list the topics, because it is partitioned or lagging");
-        }
+        requireUsable();
         return metadata.all().keySet().stream().filter(caller::sees).toList();
+    }
+
+    // This closes the connection, and the client asks another node. With an error on a topic,
+    // librdkafka would take the topic for absent, and its group would assign no partition.
+    private void requireUsable() {
+        if (!isUsable) {
+            throw new LogUnavailableException(
+                    "this node cannot describe topics, because it is partitioned or lagging");
+        }
     }
 
     /// In Kafka a partition has a leader from its creation on. Some clients reject a whole response
@@ -69,6 +75,7 @@ record TopicView(MetadataCache metadata, Caller caller, boolean isCurrent, boole
 
     /// Describes the topic `name`. Only a current catalogue can say that there is no such topic.
     MetadataResponseTopic describe(String name, Brokers brokers) {
+        requireUsable();
         var topic = new MetadataResponseTopic().setName(name);
         ApiError error =
                 KafkaErrors.ofTopic(() -> {
@@ -82,6 +89,7 @@ record TopicView(MetadataCache metadata, Caller caller, boolean isCurrent, boole
 
     /// Describes the topic with this id, and no later topic of its name.
     MetadataResponseTopic describe(Uuid id, TopicIds ids, Brokers brokers) {
+        requireUsable();
         var topic = new MetadataResponseTopic().setName(null).setTopicId(id);
         ApiError error =
                 KafkaErrors.ofTopic(() -> {
@@ -99,11 +107,8 @@ record TopicView(MetadataCache metadata, Caller caller, boolean isCurrent, boole
             List<PartitionEntry> partitions,
             Errors ifMissing,
             Brokers brokers) {
-        if (!isUsable || (!isCurrent && partitions.isEmpty())) {
-            throw Errors.LEADER_NOT_AVAILABLE.exception();
-        }
         if (partitions.isEmpty()) {
-            throw ifMissing.exception();
+            throw (isCurrent ? ifMissing : Errors.LEADER_NOT_AVAILABLE).exception();
         }
         topic.setName(partitions.getFirst().getName()).setTopicId(TopicIds.of(partitions));
         boolean hasLeaders =
