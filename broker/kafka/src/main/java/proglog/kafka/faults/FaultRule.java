@@ -51,16 +51,12 @@ record FaultRule(Choice choice, OptionalInt times, Effect effect) {
                 choice.request().isPresent(),
                 "an error needs the kind of request, such as Produce");
         ApiKeys api = choice.request().orElseThrow();
-        Choice.require(
-                Places.errors(api).anyMatch(error::equals),
-                "no broker responds to %s with %s, only with %s"
-                        .formatted(
-                                api.name,
-                                error,
-                                Places.errors(api)
-                                        .map(Errors::name)
-                                        .sorted()
-                                        .collect(joining(", "))));
+        if (Places.errors(api).noneMatch(error::equals)) {
+            String possible = Places.errors(api).map(Errors::name).sorted().collect(joining(", "));
+            throw new IllegalArgumentException(
+                    "no broker responds to %s with %s, only with %s"
+                            .formatted(api.name, error, possible));
+        }
         Choice.require(
                 choice.partition().isEmpty()
                         || (error != Errors.TOPIC_AUTHORIZATION_FAILED

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -23,8 +22,6 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.jspecify.annotations.Nullable;
 import proglog.kafka.faults.FaultRule.Disconnect;
@@ -36,6 +33,7 @@ import proglog.kafka.faults.Occasion.Step;
 import proglog.kafka.groups.GroupControl;
 import proglog.kafka.groups.GroupControl.Rebalancing;
 import proglog.kafka.protocol.Request;
+import proglog.kafka.protocol.SentBatches;
 import proglog.kafka.protocol.TopicIds;
 import proglog.text.VisibleText;
 import proglog.topics.MetadataCache;
@@ -127,17 +125,8 @@ final class Occasions {
     }
 
     private static boolean isIdempotent(ProduceRequestData.TopicProduceData sent) {
-        try {
-            return sent.partitionData().stream()
-                    .anyMatch(one ->
-                            one.records() instanceof MemoryRecords records
-                                    && records.firstBatch() instanceof DefaultRecordBatch batch
-                                    && batch.sizeInBytes()
-                                            >= DefaultRecordBatch.RECORD_BATCH_OVERHEAD
-                                    && batch.hasProducerId());
-        } catch (CorruptRecordException _) {
-            return false; // the handler rejects it
-        }
+        return sent.partitionData().stream()
+                .anyMatch(one -> SentBatches.idempotent(one.records()).isPresent());
     }
 
     private static Occasion end(String clientId, String transactionalId) {

@@ -66,8 +66,7 @@ public record CommitsApi(MetadataCache metadata, TopicIds ids, Coordinator coord
             response.topics().add(ofTopic);
             IntToLongFunction partitionIds =
                     partitionIds(
-                            new RequestedTopic(
-                                    topic.name(), Optional.of(topic.topicId()).filter(_ -> isById)),
+                            RequestedTopic.of(topic.name(), topic.topicId(), isById),
                             topic.partitions().stream().mapToInt(one -> one.partitionIndex()),
                             caller);
             for (var partition : topic.partitions()) {

@@ -1,14 +1,13 @@
 package proglog.kafka.produce;
 
 import java.util.Optional;
-import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 import proglog.kafka.protocol.RequestedTopic;
+import proglog.kafka.protocol.SentBatches;
 import proglog.topics.partition.FirstBatches;
 import proglog.topics.partition.Stamp;
 
@@ -60,19 +59,12 @@ final class PipelineOrder {
 
     /// The place of what a producer has `sent`, which may be invalid.
     Place of(RequestedTopic topic, int partition, @Nullable BaseRecords sent) {
-        try {
-            if (sent instanceof MemoryRecords records
-                    && records.firstBatch() instanceof DefaultRecordBatch batch
-                    && batch.sizeInBytes() >= DefaultRecordBatch.RECORD_BATCH_OVERHEAD
-                    && batch.hasProducerId()) {
-                var stamp =
-                        new Stamp(
-                                batch.producerId(), batch.producerEpoch(), batch.baseSequence(), 0);
-                return new Place(topic, partition, Optional.of(stamp), batch.countOrNull());
-            }
-        } catch (CorruptRecordException _) {
-            // the validation rejects it
-        }
-        return new Place(topic, partition, Optional.empty(), 0);
+        Optional<DefaultRecordBatch> batch = SentBatches.idempotent(sent);
+        return new Place(
+                topic,
+                partition,
+                batch.map(one ->
+                        new Stamp(one.producerId(), one.producerEpoch(), one.baseSequence(), 0)),
+                batch.map(DefaultRecordBatch::countOrNull).orElse(0));
     }
 }

@@ -13,7 +13,12 @@ public record RequestedTopic(String name, Optional<Uuid> id) {
 
     /// The topic with these fields, of which the request's `version` has only one.
     public static RequestedTopic of(String name, Uuid id, short version) {
-        return new RequestedTopic(name, hasIds(version) ? Optional.of(id) : Optional.empty());
+        return of(name, id, hasIds(version));
+    }
+
+    /// The topic with these fields, of which only one counts.
+    public static RequestedTopic of(String name, Uuid id, boolean isById) {
+        return new RequestedTopic(name, isById ? Optional.of(id) : Optional.empty());
     }
 
     public static boolean hasIds(short version) {

@@ -3,7 +3,6 @@ package proglog.kafka.transactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongToIntFunction;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
@@ -53,8 +52,7 @@ public record TransactionOffsetsApi(
             response.topics().add(ofTopic);
             IntToLongFunction partitionIds =
                     commits.partitionIds(
-                            new RequestedTopic(
-                                    topic.name(), Optional.of(topic.topicId()).filter(_ -> isById)),
+                            RequestedTopic.of(topic.name(), topic.topicId(), isById),
                             topic.partitions().stream().mapToInt(one -> one.partitionIndex()),
                             caller);
             for (var partition : topic.partitions()) {
