@@ -129,13 +129,14 @@
     <lz4.version>1.17.1</lz4.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <!-- What the instrumentation is built with. -->
+    <!-- What the instrumentation is built with. Its api-incubator does not resolve for 1.69.1. -->
     <otel.version>1.68.0</otel.version>
     <otel.instrumentation.version>2.34.0</otel.instrumentation.version>
     <otel.proto.version>1.3.2-alpha</otel.proto.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <!-- What gRPC and JRaft are built with. -->
+    <!-- What gRPC and JRaft are built with. Its generated code also runs on protobuf 4, but not the other way round, and a
+         program with our client may have either. -->
     <protobuf.version>3.25.9</protobuf.version>
     <re2j.version>1.9</re2j.version>
     <snakeyaml.version>3.2</snakeyaml.version>

@@ -49,18 +49,18 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 240 # more than the backstop of the longest test, which names the test
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # for the last release
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: '26'
       - run: .ci/full ${{ matrix.step }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: output-${{ matrix.step }}
