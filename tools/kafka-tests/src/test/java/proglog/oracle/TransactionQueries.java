@@ -19,20 +19,20 @@ record TransactionQueries(TransactionStory played, Story story, Dice dice) {
 
     private void read() {
         int partition = dice.below(2);
-        int rank = dice.of(0, dice.below(Math.max(1, played.size(partition))));
+        int offset = dice.of(0, dice.below(played.end(partition) + 1));
         IsolationLevel isolation =
                 dice.mostly(IsolationLevel.READ_COMMITTED, IsolationLevel.READ_UNCOMMITTED);
         int bytes = dice.mostly(1 << 20, 1, 200);
         int version = story.version(ApiKeys.FETCH);
         played.ask(
                 "Fetch " + isolation,
-                "v%s of %s from %s, %s bytes".formatted(version, partition, rank, bytes),
-                side -> side.partition(partition).read(rank, isolation, bytes, version));
+                "v%s of %s from %s, %s bytes".formatted(version, partition, offset, bytes),
+                side -> side.partition(partition).read(offset, isolation, bytes, version));
     }
 
     private void lookUp() {
         int partition = dice.below(2);
-        long time = dice.of(-1L, -1L, -2L, TransactionSide.TIME, TransactionSide.TIME + 1);
+        long time = dice.of(-1L, -1L, -2L, 0L, TransactionSide.TIME, TransactionSide.TIME + 1);
         IsolationLevel isolation = dice.of(IsolationLevel.values());
         int version = Math.max(2, story.version(ApiKeys.LIST_OFFSETS));
         played.ask(

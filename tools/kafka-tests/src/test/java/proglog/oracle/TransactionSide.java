@@ -61,7 +61,7 @@ final class TransactionSide implements AutoCloseable {
 
     static final String OK = Errors.NONE.name();
 
-    /// The timestamp of all records. It lies ahead, so that no search finds a marker of Kafka's.
+    /// The timestamp of all records. It lies ahead, so a search finds a marker only from 0 on.
     static final long TIME = System.currentTimeMillis() + Duration.ofMinutes(59).toMillis();
 
     private static final Set<Errors> RETRIED =
@@ -77,7 +77,7 @@ final class TransactionSide implements AutoCloseable {
     private final Map<String, Connection> ofProducers = new HashMap<>();
     private final String topic;
     private final String group;
-    private final List<RankedPartition> partitions = new ArrayList<>();
+    private final List<StoryPartition> partitions = new ArrayList<>();
     private final Map<String, Long> producerIds = new HashMap<>();
     private final GroupSide members;
 
@@ -88,11 +88,11 @@ final class TransactionSide implements AutoCloseable {
         this.group = group;
         this.members = new GroupSide(this, topic, group);
         for (int index = 0; index < 2; index++) {
-            partitions.add(new RankedPartition(connection, topic, index));
+            partitions.add(new StoryPartition(connection, topic, index));
         }
     }
 
-    RankedPartition partition(int index) {
+    StoryPartition partition(int index) {
         return partitions.get(index);
     }
 
@@ -204,9 +204,7 @@ final class TransactionSide implements AutoCloseable {
         var response = (ProduceResponseData) call(request, version);
         long offset =
                 response.responses().iterator().next().partitionResponses().getFirst().baseOffset();
-        return Facts.isSuccess(response)
-                ? OK + " record " + partition(index).stored(offset)
-                : outcome(response);
+        return Facts.isSuccess(response) ? OK + " offset " + offset : outcome(response);
     }
 
     String addOffsets(Sender sender, int version) {
@@ -320,6 +318,6 @@ final class TransactionSide implements AutoCloseable {
     }
 
     Uuid topicId() {
-        return RankedPartition.topicId(connection, topic);
+        return StoryPartition.topicId(connection, topic);
     }
 }

@@ -126,8 +126,8 @@ final class TransactionStory {
         return state.equals("Ongoing");
     }
 
-    int size(int partition) {
-        return kafka.partition(partition).size();
+    int end(int partition) {
+        return Math.toIntExact(kafka.partition(partition).end());
     }
 
     int nextValue() {

@@ -5,8 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
@@ -24,21 +22,20 @@ import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.utils.Utils;
 
-/// Reads one broker's partition. Kafka's markers take offsets and Proglog's do not, so an offset is
-/// translated to its *rank*: the number of records before it. For one thread only.
-final class RankedPartition {
+/// Reads one broker's partition. For one thread only.
+final class StoryPartition {
 
     private final Connection connection;
     private final String topic;
     private final int index;
-    private final SortedSet<Long> offsets = new TreeSet<>(); // of the acknowledged records
 
-    RankedPartition(Connection connection, String topic, int index) {
+    StoryPartition(Connection connection, String topic, int index) {
         this.connection = connection;
         this.topic = topic;
         this.index = index;
@@ -49,34 +46,26 @@ final class RankedPartition {
         return ((MetadataResponseData) connection.call(request, 12)).topics().find(topic).topicId();
     }
 
-    /// Notes an acknowledged record, and returns its rank.
-    int stored(long offset) {
-        offsets.add(offset);
-        return rank(offset);
+    /// The offset after the last record or marker.
+    long end() {
+        return fetch(0, IsolationLevel.READ_UNCOMMITTED, 1, 12).highWatermark();
     }
 
-    int size() {
-        return offsets.size();
-    }
-
-    private int rank(long offset) {
-        return offset < 0 ? -1 : offsets.headSet(offset).size();
-    }
-
-    /// What a consumer gets from the record of `rank` on.
-    String read(int rank, IsolationLevel isolation, int maxBytes, int version) {
+    /// What a consumer gets from `offset` on, and where it stands afterwards.
+    String read(long offset, IsolationLevel isolation, int maxBytes, int version) {
         List<String> values = new ArrayList<>();
-        long position = offsets.stream().skip(rank).findFirst().orElse(0L);
+        long position = offset;
         while (true) {
             PartitionData data = fetch(position, isolation, maxBytes, version);
-            long next = collect(data, position, values);
+            long next = collect(data, position, isolation, values);
             if (next == position) {
-                return "%s %s, stable %s, end %s"
+                return "%s %s, position %s, stable %s, end %s"
                         .formatted(
                                 Errors.forCode(data.errorCode()),
                                 values,
-                                rank(data.lastStableOffset()),
-                                rank(data.highWatermark()));
+                                position,
+                                data.lastStableOffset(),
+                                data.highWatermark());
             }
             position = next;
         }
@@ -105,7 +94,8 @@ final class RankedPartition {
 
     // A consumer drops a producer's batches from the first offset of an aborted transaction up to
     // that producer's next marker. Returns the next position.
-    private long collect(PartitionData data, long position, List<String> values) {
+    private long collect(
+            PartitionData data, long position, IsolationLevel isolation, List<String> values) {
         List<AbortedTransaction> ahead =
                 new ArrayList<>(Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
         Set<Long> dropped = new HashSet<>();
@@ -117,11 +107,14 @@ final class RankedPartition {
             ahead.removeAll(begun);
             if (batch.isControlBatch()) {
                 dropped.remove(batch.producerId());
+                if (isolation == IsolationLevel.READ_UNCOMMITTED) {
+                    var type = ControlRecordType.parse(batch.iterator().next().key());
+                    values.add(batch.baseOffset() + "=" + type);
+                }
             } else if (!dropped.contains(batch.producerId())) {
                 String kind = batch.isTransactional() ? " in epoch " + batch.producerEpoch() : "";
                 batch.forEach(record ->
-                        values.add(
-                                rank(record.offset()) + "=" + Utils.utf8(record.value()) + kind));
+                        values.add(record.offset() + "=" + Utils.utf8(record.value()) + kind));
             }
             next = batch.nextOffset();
         }
@@ -139,17 +132,17 @@ final class RankedPartition {
                         .getFirst()
                         .partitions()
                         .getFirst();
-        return Errors.forCode(found.errorCode()) + " " + rank(found.offset());
+        return Errors.forCode(found.errorCode()) + " " + found.offset();
     }
 
-    /// The rank at which the open transaction of `producerId` begins, or -1.
+    /// The offset at which the open transaction of `producerId` begins, or -1.
     String start(long producerId) {
         var request = new DescribeProducersRequestData();
         request.topics().add(new TopicRequest().setName(topic).setPartitionIndexes(List.of(index)));
         return ((DescribeProducersResponseData) connection.call(request, 0))
                 .topics().getFirst().partitions().getFirst().activeProducers().stream()
                         .filter(one -> one.producerId() == producerId)
-                        .map(one -> String.valueOf(rank(one.currentTxnStartOffset())))
+                        .map(one -> String.valueOf(one.currentTxnStartOffset()))
                         .findAny()
                         .orElse("-1");
     }
