@@ -84,7 +84,8 @@ public final class NamedLog {
     /// Appends `messages` at the offsets from `end` on, or throws an [UnexpectedEndException] if
     /// the log ends elsewhere. Of all calls with one `end`, at most one succeeds.
     ///
-    /// The end counts aborted and undecided records, as the offsets of [#readUncommitted] do.
+    /// The end counts aborted and undecided records, as the offsets of [#readUncommitted] do. If
+    /// only the markers of transactions follow `end`, the messages come after those.
     ///
     /// After an [OutcomeUnknownException] it is safe to call it again: if the first call has
     /// appended, the second one is rejected.
@@ -104,7 +105,7 @@ public final class NamedLog {
                         });
         if (answer.getIsAppended()) {
             places.seen().add(answer.getEnd());
-            return new OffsetRange(end, answer.getEnd());
+            return new OffsetRange(answer.getEnd() - messages.size(), answer.getEnd());
         }
         if (attempts.get() > 1 && end < answer.getFirst()) {
             throw new OutcomeUnknownException(

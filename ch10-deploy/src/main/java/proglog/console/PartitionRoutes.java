@@ -37,6 +37,7 @@ record PartitionRoutes(TopicServer logs, Authorizer rules, ReadPermits permits) 
             @JsonProperty("copies") List<ReplicaView> replicas,
             long first,
             long next,
+            long records,
             long bytes,
             boolean isUnknown) {}
 
@@ -80,6 +81,7 @@ record PartitionRoutes(TopicServer logs, Authorizer rules, ReadPermits permits) 
                 ReplicaView.of(log),
                 log.getFirst(),
                 log.getNext(),
+                PartitionFigures.records(log),
                 log.getBytes(),
                 PartitionFigures.offsets(log).isEmpty());
     }

@@ -35,8 +35,8 @@ record TopicList(
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /// @param records the number of offsets, of which compaction may have removed some
-    /// @param appended the sum of the end offsets, from which the page computes a rate
+    /// @param records an upper bound if the topic `isCompacted` or `mayCountMarkers`
+    /// @param appended the number of all records so far, from which the page computes a rate
     /// @param bytes of one replica of each partition
     /// @param leaderless the number of partitions without a leader
     /// @param underReplicated the number of partitions with too few replicas in sync
@@ -48,6 +48,7 @@ record TopicList(
             long appended,
             long bytes,
             boolean isCompacted,
+            boolean mayCountMarkers,
             long leaderless,
             long underReplicated,
             long atRisk) {}
@@ -62,6 +63,7 @@ record TopicList(
             List<ReplicaView> replicas,
             long first,
             long next,
+            long records,
             long bytes,
             @JsonInclude(Include.NON_ABSENT) Optional<Holding> heldBy) {}
 
@@ -139,12 +141,11 @@ record TopicList(
         return new Summary(
                 topic,
                 logs.size(),
-                isKnown
-                        ? logs.stream().mapToLong(log -> log.getNext() - log.getFirst()).sum()
-                        : UNKNOWN,
-                isKnown ? logs.stream().mapToLong(LogInfo::getNext).sum() : UNKNOWN,
+                isKnown ? logs.stream().mapToLong(PartitionFigures::records).sum() : UNKNOWN,
+                isKnown ? logs.stream().mapToLong(PartitionFigures::appended).sum() : UNKNOWN,
                 logs.stream().mapToLong(LogInfo::getBytes).sum(),
                 logs.getFirst().getSettingsOrDefault("cleanup.policy", "").contains("compact"),
+                logs.stream().anyMatch(PartitionFigures::mayCountMarkers),
                 logs.stream().filter(log -> log.getLeader().isEmpty()).count(),
                 logs.stream().filter(PartitionFigures::isUnderReplicated).count(),
                 logs.stream().filter(log -> log.getRisksCount() > 0).count());
@@ -158,6 +159,7 @@ record TopicList(
                                 ReplicaView.of(log),
                                 isKnown(log) ? log.getFirst() : UNKNOWN,
                                 isKnown(log) ? log.getNext() : UNKNOWN,
+                                isKnown(log) ? PartitionFigures.records(log) : UNKNOWN,
                                 log.getBytes(),
                                 Holding.of(log)))
                 .toList();

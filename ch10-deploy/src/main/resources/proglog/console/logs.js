@@ -11,7 +11,7 @@ let drawn = '';
 
 /** The number of records in the replicas on a node; NaN while it is unknown. @type {(node: string) => number} */
 export function recordsOn(node) {
-  const counts = logs.flatMap((log) => log.copies.filter((one) => one.node === node).map((one) => (log.isUnknown ? NaN : Math.max(0, one.next - log.first))));
+  const counts = logs.flatMap((log) => log.copies.filter((one) => one.node === node).map((one) => (log.isUnknown ? NaN : Math.max(0, log.records + one.next - log.next))));
   return isKnown ? counts.reduce((sum, count) => sum + count, 0) : NaN;
 }
 
@@ -42,7 +42,7 @@ function draw() {
   $('logs').tBodies[0].replaceChildren(
     line('', '', 'on every node', '', ''),
     ...listed.map((log) =>
-      line(log.name, log.leader || make('span', 'behind', 'none'), replicas(log), ...(log.isUnknown ? ['–', '–'] : [whole.format(log.next - log.first), size(log.bytes)])),
+      line(log.name, log.leader || make('span', 'behind', 'none'), replicas(log), ...(log.isUnknown ? ['–', '–'] : [whole.format(log.records), size(log.bytes)])),
     ),
   );
   [...$('logs').querySelectorAll('button')].find((one) => one.dataset.log === focused)?.focus({ preventScroll: true });

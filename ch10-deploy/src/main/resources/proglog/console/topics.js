@@ -9,7 +9,7 @@ import { produceTab } from './produce.js';
 import { heldBack } from './transactions.js';
 
 /** @typedef {import('./view.js').View} View */
-/** @typedef {{name: string, partitions: number, records: number, appended: number, bytes: number, isCompacted: boolean, leaderless: number, underReplicated: number, atRisk?: number}} Topic */
+/** @typedef {{name: string, partitions: number, records: number, appended: number, bytes: number, isCompacted: boolean, mayCountMarkers?: boolean, leaderless: number, underReplicated: number, atRisk?: number}} Topic */
 /** @typedef {{topic: Topic, partitions: object[], risks?: object[], settings: object[]}} Details */
 /** @typedef {(view: View, topic: Topic) => ((details: Details) => void) | void} Tab may return what refreshes it */
 
@@ -32,8 +32,8 @@ export function measure({ name, appended }) {
 /** @type {(rate: number) => string} */
 const perSecond = (rate) => (rate > 0 && rate < 10 ? rate.toFixed(1) : amount(rate));
 
-/** Offsets are only an upper bound for the records of a compacted topic. @type {(count: number, isCompacted: boolean) => string} */
-const records = (count, isCompacted) => (isCompacted && count > 0 ? '≤ ' : '') + amount(count);
+/** After compaction, or a trim among markers, a count is only an upper bound. @type {(count: number, topic: Topic) => string} */
+const records = (count, topic) => ((topic.isCompacted || topic.mayCountMarkers) && count > 0 ? '≤ ' : '') + amount(count);
 
 /** @type {(topic: Topic) => HTMLElement} */
 function health({ leaderless, underReplicated, atRisk }) {
@@ -56,7 +56,7 @@ export const TOPIC_COLUMNS = [
   },
   { name: 'replicas', cell: health },
   numbers('partitions', 'partitions'),
-  numbers('records', 'records', (one) => records(one.records, one.isCompacted)),
+  numbers('records', 'records', (one) => records(one.records, one)),
   numbers('size', 'bytes', (one) => (one.records < 0 ? '–' : size(one.bytes))),
   numbers('records/s', 'rate', (one) => perSecond(one.rate)),
 ];
@@ -99,7 +99,7 @@ export function topicView(view, name, tab) {
     const { topic } = details;
     summary({
       partitions: whole.format(topic.partitions),
-      records: records(topic.records, topic.isCompacted),
+      records: records(topic.records, topic),
       size: topic.records < 0 ? '–' : size(topic.bytes),
       'records/s': perSecond(rate),
       'cleanup policy': details.settings.find((one) => one.name === 'cleanup.policy')?.value ?? '–',
@@ -129,11 +129,11 @@ function partitionsTab(view, topic) {
       numbers('start offset', 'first'),
       numbers('last stable offset', 'stable'),
       numbers('end offset', 'next'),
-      numbers('records', 'records', (one) => records(one.records, topic.isCompacted)),
+      numbers('records', 'records', (one) => records(one.records, topic)),
       numbers('size', 'bytes', (one) => (one.next < 0 ? '–' : size(one.bytes))),
     ],
   });
-  return (details) => fill(details.partitions.map((one, number) => ({ ...one, number, stable: one.heldBy?.lastStable ?? one.next, records: one.next < 0 ? -1 : one.next - one.first })));
+  return (details) => fill(details.partitions.map((one, number) => ({ ...one, number, stable: one.heldBy?.lastStable ?? one.next })));
 }
 
 /** A size or a duration in a unit that people read. @type {(setting: {name: string, value: string}) => string} */

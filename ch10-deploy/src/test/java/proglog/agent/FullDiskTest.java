@@ -182,8 +182,8 @@ final class FullDiskTest {
             admin.deleteConsumerGroups(List.of("billing")).all().get();
             client.logs().deletePosition(Optional.of("orders"), "job");
             client.logs().deletePosition(Optional.empty(), "job");
-            Background.until(() -> stableOffset(admin, orders) == 2);
-            admin.deleteRecords(Map.of(orders, RecordsToDelete.beforeOffset(2))).all().get();
+            Background.until(() -> stableOffset(admin, orders) == 4);
+            admin.deleteRecords(Map.of(orders, RecordsToDelete.beforeOffset(4))).all().get();
 
             assertThat(admin.listGroups().all().get()).isEmpty();
             assertThat(NODES).allMatch(this::isFull);

@@ -2,6 +2,7 @@ package proglog.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -49,7 +50,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import proglog.Background;
+import proglog.OffsetRange;
+import proglog.loadbalance.Message;
+import proglog.loadbalance.NamedLog;
 import proglog.loadbalance.Proglog;
+import proglog.loadbalance.UnexpectedEndException;
 
 /// Transactions in one cluster of three nodes. Each test has a topic and an id of its own.
 @Tag("cluster")
@@ -156,7 +161,7 @@ final class KafkaTransactionsTest {
             consumer.assign(List.of(partition(index)));
             Background.until(() -> {
                 consumer.poll(Duration.ofMillis(20)).forEach(record -> values.add(record.value()));
-                return consumer.position(partition(index)) == end;
+                return consumer.position(partition(index)) >= end;
             });
         }
         return values;
@@ -170,7 +175,7 @@ final class KafkaTransactionsTest {
                 write(producer, value);
                 switch (value) {
                     case "aborted" -> producer.abortTransaction();
-                    case "open" -> assertThat(end(0, IsolationLevel.READ_COMMITTED)).isEqualTo(5);
+                    case "open" -> assertThat(end(0, IsolationLevel.READ_COMMITTED)).isEqualTo(10);
                     default -> producer.commitTransaction();
                 }
             }
@@ -189,6 +194,35 @@ final class KafkaTransactionsTest {
                                     .producerEpoch())
                     .as("a new epoch for each transaction")
                     .isEqualTo(6);
+        }
+    }
+
+    @Test
+    void aMarkerTakesAnOffsetThatConsumersPassAndConditionalAppendsIgnore() throws Exception {
+        try (var producer = producer(60_000);
+                var consumer = kafka.consumer("root", "fetch.max.wait.ms", 50)) {
+            write(producer, "pen");
+            producer.commitTransaction();
+            Background.until(() -> end(0, IsolationLevel.READ_COMMITTED) == 2);
+            consumer.assign(List.of(partition(0)));
+
+            assertThat(TestKafka.take(consumer, 1)).map(ConsumerRecord::offset).containsExactly(0L);
+            assertThat(consumer.position(partition(0))).isEqualTo(2);
+        }
+        NamedLog all = root.log(name).readUncommitted();
+        List<Message> ink = List.of(Message.of("ink"));
+        assertThat(all.offsets()).isEqualTo(new OffsetRange(0, 1));
+        assertThat(agents.admin("a", "/console/topics/" + name).body())
+                .contains("\"next\":2,\"records\":1");
+
+        assertThatExceptionOfType(UnexpectedEndException.class)
+                .isThrownBy(() -> all.appendIfEndsAt(0, ink))
+                .matches(rejected -> rejected.end() == 1);
+        assertThat(all.appendIfEndsAt(1, ink)).isEqualTo(new OffsetRange(2, 3));
+        for (long stale : List.of(1L, 2L)) {
+            assertThatExceptionOfType(UnexpectedEndException.class)
+                    .isThrownBy(() -> all.appendIfEndsAt(stale, ink))
+                    .matches(rejected -> rejected.end() == 3);
         }
     }
 
@@ -380,7 +414,7 @@ final class KafkaTransactionsTest {
                 assertThat(produce(data, producer, 1, "second"))
                         .as("the first batch after an abort")
                         .isEqualTo("NOT_ENOUGH_REPLICAS");
-                assertThat(produce(data, producer, 1, "second")).isEqualTo("1");
+                assertThat(produce(data, producer, 1, "second")).isEqualTo("2");
 
                 assertThat(abandoned.call(end, 3).errorCounts())
                         .containsOnlyKeys(Errors.COORDINATOR_LOAD_IN_PROGRESS);

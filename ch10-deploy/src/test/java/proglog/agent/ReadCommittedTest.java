@@ -50,6 +50,7 @@ import proglog.v1.GetOffsetsRequest;
 
 /// Our own clients read committed records from four nodes, of which one has no replica. Each test
 /// begins with a topic of the records aborted, committed, aborted, committed, aborted, undecided.
+/// They have the even offsets, and their markers the odd ones.
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -88,9 +89,9 @@ final class ReadCommittedTest {
         producer =
                 kafka.producer("root", "transactional.id", name + "-app", "retry.backoff.ms", 10);
         producer.initTransactions();
-        for (int offset = 0; offset < 5; offset++) {
+        for (int ended = 0; ended < 5; ended++) {
             begin(1);
-            if (offset % 2 == 0) {
+            if (ended % 2 == 0) {
                 producer.abortTransaction();
             } else {
                 producer.commitTransaction();
@@ -120,29 +121,29 @@ final class ReadCommittedTest {
 
     @Test
     void aClientStopsAtTheLastCommittedRecordAndContinuesAtItsSavedPosition() throws Exception {
-        assertThat(committed.append(Message.of("ink"))).isEqualTo(6);
-        assertThat(committed.offsets()).isEqualTo(new OffsetRange(0, 4));
-        assertThat(committed.read(3).offset()).isEqualTo(3);
-        for (long hidden : List.of(0L, 2L, 4L, 5L, 6L)) {
+        assertThat(committed.append(Message.of("ink"))).isEqualTo(11);
+        assertThat(committed.offsets()).isEqualTo(new OffsetRange(0, 7));
+        assertThat(committed.read(6).offset()).isEqualTo(6);
+        for (long hidden : List.of(0L, 1L, 3L, 4L, 7L, 8L, 10L, 11L)) {
             assertThatThrownBy(() -> committed.read(hidden))
                     .isInstanceOf(OffsetOutOfRangeException.class);
         }
-        assertThat(committed.values().log().offsets()).isEqualTo(new OffsetRange(0, 4));
-        assertThat(committed.readUncommitted().read(5).offset()).isEqualTo(5);
+        assertThat(committed.values().log().offsets()).isEqualTo(new OffsetRange(0, 7));
+        assertThat(committed.readUncommitted().read(10).offset()).isEqualTo(10);
         assertThat(committed.readUncommitted().readCommitted()).isSameAs(committed);
-        assertThat(readToTheEnd()).containsExactly(1L, 3L);
+        assertThat(readToTheEnd()).containsExactly(2L, 6L);
         assertThat(readToTheEnd()).isEmpty();
 
         try (var follower = committed.consumer("audit")) {
             assertThat(follower.poll(Duration.ofMillis(50))).isEmpty();
             producer.commitTransaction();
-            assertThat(follower.next().offset()).isEqualTo(5);
-            assertThat(follower.next().offset()).isEqualTo(6);
+            assertThat(follower.next().offset()).isEqualTo(10);
+            assertThat(follower.next().offset()).isEqualTo(11);
             begin(1000);
             producer.abortTransaction();
             begin(1);
             producer.commitTransaction();
-            assertThat(follower.next().offset()).isEqualTo(1007);
+            assertThat(follower.next().offset()).isEqualTo(1014);
         }
     }
 
@@ -150,10 +151,10 @@ final class ReadCommittedTest {
     void aClientCrossesACompactedGapAndStillStopsBeforeTheOpenTransaction() throws Exception {
         compact();
 
-        assertThat(readToTheEnd()).containsExactly(3L);
+        assertThat(readToTheEnd()).containsExactly(6L);
         producer.commitTransaction();
-        Background.until(() -> committed.offsets().next() == 6);
-        assertThat(readToTheEnd()).containsExactly(5L);
+        Background.until(() -> committed.offsets().next() == 11);
+        assertThat(readToTheEnd()).containsExactly(10L);
     }
 
     private void compact() throws Exception {
@@ -170,7 +171,7 @@ final class ReadCommittedTest {
                     .get();
         }
         for (String node : NODES) {
-            String superseded = "/logs/%s/records/1".formatted(name);
+            String superseded = "/logs/%s/records/2".formatted(name);
             Background.until(() -> agents.admin(node, superseded).statusCode() == 404);
         }
     }
@@ -200,11 +201,11 @@ final class ReadCommittedTest {
         List<String> inSync = new ArrayList<>(TestPartitions.nodes(root.logs().describe(name)));
 
         compact();
-        shown.await(up, 4, inSync); // with compacted offsets, but without the open transaction
+        shown.await(up, 7, inSync); // with compacted offsets, but without the open transaction
 
-        var _ = root.logs().trim(name, 3);
+        var _ = root.logs().trim(name, 6);
         producer.commitTransaction();
-        shown.await(up, 3, inSync);
+        shown.await(up, 5, inSync);
 
         var _ = root.logs().configure(name, Retention.newBuilder().setAgeMillis(1).build());
         String stopped = root.logs().describe(name).getLeader();
@@ -215,21 +216,22 @@ final class ReadCommittedTest {
     }
 
     @Test
-    void aClientKeepsItsPositionIfATrimDeletesOnlyAbortedRecordsAfterIt() throws Exception {
-        assertThat(readToTheEnd()).containsExactly(1L, 3L);
-        var _ = root.logs().trim(name, 5);
+    void aClientKeepsItsPositionIfATrimDeletesOnlyMarkersAndAbortedRecordsAfterIt()
+            throws Exception {
+        assertThat(readToTheEnd()).containsExactly(2L, 6L);
+        var _ = root.logs().trim(name, 10);
         for (String node : NODES) {
-            String deleted = "/logs/%s/read_committed/records/3".formatted(name);
+            String deleted = "/logs/%s/read_committed/records/6".formatted(name);
             Background.until(() -> agents.admin(node, deleted).statusCode() != 200);
         }
 
         assertThat(readToTheEnd()).isEmpty();
         assertThat(consume("--log").lines()).doesNotContain("pen");
         assertThat(consume("--topic").lines()).doesNotContain("pen");
-        assertThat(committed.offsets()).isEqualTo(new OffsetRange(4, 4));
+        assertThat(committed.offsets()).isEqualTo(new OffsetRange(7, 7));
         producer.commitTransaction();
-        Background.until(() -> committed.offsets().next() == 6);
-        assertThat(readToTheEnd()).containsExactly(5L);
+        Background.until(() -> committed.offsets().next() == 11);
+        assertThat(readToTheEnd()).containsExactly(10L);
     }
 
     private String consume(String option) {
@@ -265,25 +267,30 @@ final class ReadCommittedTest {
                 var stream =
                         naming(channel, "proglog-read-committed")
                                 .consumeStream(ConsumeRequest.getDefaultInstance());
-                assertThat(stream.next().getRecord().getOffset()).isEqualTo(1);
-                assertThat(stream.next().getRecord().getOffset()).isEqualTo(3);
+                assertThat(stream.next().getRecord().getOffset()).isEqualTo(2);
+                assertThat(stream.next().getRecord().getOffset()).isEqualTo(6);
                 var both = naming(channel, "proglog-read-committed", "proglog-log");
                 assertThatThrownBy(() -> both.getOffsets(GetOffsetsRequest.getDefaultInstance()))
                         .hasMessageContaining("leave proglog-log out");
             } finally {
                 channel.shutdownNow();
             }
-            assertThat(List.of(2, 3, 4, 5))
+            assertThat(List.of(4, 6, 7, 10))
                     .map(offset -> "/logs/%s/read_committed/records/%s".formatted(name, offset))
                     .map(path -> agents.admin(node, path).statusCode())
                     .containsExactly(404, 200, 404, 404);
-            assertThat(List.of("records/2", "records/3", "read_uncommitted/records/2"))
+            assertThat(
+                            List.of(
+                                    "records/4",
+                                    "records/6",
+                                    "read_uncommitted/records/4",
+                                    "read_uncommitted/records/5"))
                     .map(path ->
                             agents.admin(node, "/logs/%s/%s".formatted(name, path)).statusCode())
-                    .containsExactly(404, 200, 200);
+                    .containsExactly(404, 200, 200, 404);
             for (String path : List.of("topics/%s/records", "logs/%s/latest")) {
                 assertThat(agents.admin(node, "/console/" + path.formatted(name)).body())
-                        .containsPattern("(?s)\"offset\":5,.*\"undecided\".*\"offset\":4,")
+                        .containsPattern("(?s)\"offset\":10,.*\"undecided\".*\"offset\":8,")
                         .containsPattern("(?s)(.*?\"outcome\":\"aborted\"){3}")
                         .doesNotContainPattern("(?s)(.*?\"outcome\"){5}");
             }
@@ -302,15 +309,15 @@ final class ReadCommittedTest {
     @Test
     void theOpenTransactionIsDescribedAndMeasuredButIsNoLag() throws Exception {
         LogInfo info = root.logs().describe(name);
-        assertThat(info.getLastStableOffset()).isEqualTo(5);
+        assertThat(info.getLastStableOffset()).isEqualTo(10);
         assertThat(info.getTransactionalId()).isEqualTo(name + "-app");
         try (Proglog reader = agents.connect("nobody")) {
-            assertThat(reader.logs().describe(name).getLastStableOffset()).isEqualTo(5);
+            assertThat(reader.logs().describe(name).getLastStableOffset()).isEqualTo(10);
             assertThat(reader.logs().describe(name) + " " + reader.logs().list())
                     .doesNotContain("-app");
         }
         assertThat(agents.admin("a", "/console/topics/" + name).body())
-                .contains("\"id\":\"%s-app\"".formatted(name), "\"lastStable\":5");
+                .contains("\"id\":\"%s-app\"".formatted(name), "\"lastStable\":10");
 
         assertThat(readToTheEnd()).hasSize(2);
         Background.until(() -> series("proglog_logs_stable_lag").equals(List.of(1.0, 1.0, 1.0)));
@@ -320,7 +327,7 @@ final class ReadCommittedTest {
                 .contains("\"lag\":0");
 
         producer.commitTransaction();
-        Background.until(() -> series("proglog_consumer_lag").equals(List.of(2.0)));
+        Background.until(() -> series("proglog_consumer_lag").equals(List.of(4.0)));
         assertThat(root.logs().describe(name).hasLastStableOffset()).isFalse();
     }
 

@@ -42,7 +42,8 @@ import proglog.cli.terminal.CommandContext;
 import proglog.grpc.Parts;
 import proglog.grpc.cli.Terminal;
 
-/// The commands on a topic that ends in an aborted and an undecided record.
+/// The commands on a topic that ends in an aborted and an undecided record. The records have the
+/// even offsets, and their markers the odd ones.
 @Tag("seconds")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TransactionalTopicTest {
@@ -117,9 +118,9 @@ final class TransactionalTopicTest {
         assertThat(committed(orders + " --since 1h")).isEqualTo("pen\nink\n");
         assertThat(committed(orders + " --tail 2")).isEqualTo("pen\nink\n");
         assertThat(committed(orders + " --tail 1")).isEqualTo("ink\n");
-        assertThat(committed(orders + " --from 2")).isEqualTo("ink\n");
-        assertThat(committed(orders + " --from 5")).isEmpty();
-        assertThat(run("consume --isolation-level read_committed --from 7 " + orders).exitCode())
+        assertThat(committed(orders + " --from 3")).isEqualTo("ink\n");
+        assertThat(committed(orders + " --from 10")).isEmpty();
+        assertThat(run("consume --isolation-level read_committed --from 12 " + orders).exitCode())
                 .isEqualTo(5);
     }
 
@@ -129,7 +130,7 @@ final class TransactionalTopicTest {
         String audit = "%s orders --name audit%s".formatted(option, option);
         assertThat(committed(audit + " --count 1")).isEqualTo("pen\n");
         assertThat(committed(audit)).isEqualTo("ink\n");
-        assertThat(run("positions --log orders").printed()).containsPattern(option + " +4 +0");
+        assertThat(run("positions --log orders").printed()).containsPattern(option + " +7 +0");
 
         assertThat(run("consume --isolation-level read_uncommitted " + audit).records())
                 .isEqualTo("no\nopen\n");
@@ -140,7 +141,7 @@ final class TransactionalTopicTest {
     @ValueSource(strings = {"--topic orders", "--log orders", "--log orders --name told"})
     void consumeSaysThatItStopsAtAnOpenTransaction(String orders) {
         assertThat(run("consume " + orders).printed())
-                .contains("'orders' has an open transaction at offset 5", "are left out");
+                .contains("'orders' has an open transaction at offset 10", "are left out");
         assertThat(run("consume --isolation-level read_uncommitted " + orders).printed())
                 .doesNotContain("transaction");
     }
@@ -231,11 +232,11 @@ final class TransactionalTopicTest {
     @Test
     void aGroupHasNoLagAfterTheLastCommittedRecord() throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka))) {
-            var offsets = Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(4));
+            var offsets = Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(8));
             admin.alterConsumerGroupOffsets("billing", offsets).all().get();
         }
 
-        assertThat(run("groups billing").printed()).containsPattern("orders +0 +4 +6 +0");
+        assertThat(run("groups billing").printed()).containsPattern("orders +0 +8 +11 +0");
         Background.until(() -> groupLag().equals(List.of("0.0")));
     }
 
@@ -252,12 +253,59 @@ final class TransactionalTopicTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--topic", "--log"})
+    void aTopicThatEndsWithAMarkerIsReadToItsEndAndTakesKafkasEndOffset(String option)
+            throws Exception {
+        String topic = "paid" + option;
+        String paid = option + " " + topic;
+        assertThat(run("topic create " + topic).exitCode()).isZero();
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", kafka, "transactional.id", topic);
+        try (var producer =
+                        new KafkaProducer<>(
+                                settings, new StringSerializer(), new StringSerializer());
+                Admin admin = Admin.create(Map.of("bootstrap.servers", kafka))) {
+            producer.initTransactions();
+            for (String value : List.of("pen", "ink")) {
+                producer.beginTransaction();
+                var _ = producer.send(new ProducerRecord<>(topic, value));
+                producer.commitTransaction();
+            }
+            var offsets = Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(4));
+            admin.alterConsumerGroupOffsets(topic, offsets).all().get();
+        }
+        Background.until(() ->
+                run("topic describe --output json " + topic).printed().contains("\"next\":4"));
+
+        for (String level : List.of("read_committed", "read_uncommitted")) {
+            String from = "--isolation-level %s %s".formatted(level, paid);
+            assertThat(committed(from)).isEqualTo("pen\nink\n");
+            assertThat(committed(from + " --tail 1")).isEqualTo("ink\n");
+            assertThat(committed(from + " --tail 2")).isEqualTo("pen\nink\n");
+            assertThat(committed(from + " --since 0s")).isEmpty();
+            assertThat(committed(from + " --from 4")).isEmpty();
+            assertThat(run("consume --from 5 " + from).exitCode()).isEqualTo(5);
+        }
+        assertThat(run("groups " + topic).printed()).containsPattern(topic + " +0 +4 +4 +0");
+        assertThat(run("positions audit --reset 4 " + paid).exitCode()).isZero();
+        assertThat(committed(paid + " --name audit")).isEmpty();
+        assertThat(run("positions " + paid).printed())
+                .containsPattern("group:\\S+ +(0 +)?4 +0")
+                .doesNotContain("past the end");
+        assertThat(run("positions audit --reset next " + paid).printed()).containsPattern("3 +0");
+        assertThat(run("topic trim --offset end --yes " + topic).exitCode()).isZero();
+        assertThat(produce("new\n", "--topic", topic).exitCode()).isZero();
+        assertThat(committed(paid + " --name audit")).isEqualTo("new\n");
+    }
+
     @Test
     void describeNamesTheOpenTransaction() {
         assertThat(run("topic describe orders").printed())
                 .containsPattern(
-                        "last stable offset +transactional id +open since\\s+0 +5 +checkout-1 +20");
+                        "last stable offset +transactional id +open since\\s+0 +10 +checkout-1"
+                                + " +20");
         assertThat(run("topic describe orders --output json").printed())
-                .contains("\"lastStableOffset\":5,\"transactionalId\":\"checkout-1\"");
+                .contains("\"lastStableOffset\":10,\"transactionalId\":\"checkout-1\"");
     }
 }

@@ -71,9 +71,9 @@ final class TopicListTest {
     @Test
     void sumsATopicOnlyIfEveryPartitionIsKnown() {
         assertThat(topics.summary("t"))
-                .isEqualTo(new TopicList.Summary("t", 3, 13, 15, 107, true, 1, 0, 0));
+                .isEqualTo(new TopicList.Summary("t", 3, 13, 15, 107, true, false, 1, 0, 0));
         assertThat(topics.summary("u"))
-                .isEqualTo(new TopicList.Summary("u", 2, -1, -1, 100, true, 1, 0, 0));
+                .isEqualTo(new TopicList.Summary("u", 2, -1, -1, 100, true, false, 1, 0, 0));
         assertThat(topics.details("u"))
                 .containsExactly(
                         new TopicList.Partition(
@@ -81,9 +81,23 @@ final class TopicListTest {
                                 List.of(new ReplicaView("a", "", 0)),
                                 2,
                                 10,
+                                8,
                                 100,
                                 Optional.empty()),
-                        new TopicList.Partition("", List.of(), -1, -1, 0, Optional.empty()));
+                        new TopicList.Partition("", List.of(), -1, -1, -1, 0, Optional.empty()));
+    }
+
+    @Test
+    void countsNoMarkersUnlessATrimHasDeletedSome() {
+        LogInfo whole = EMPTY.toBuilder().setNext(10).setMarkers(4).build();
+        LogInfo trimmed = whole.toBuilder().setFirst(5).build();
+        var partitions = Map.of("t", named("t", whole), "u", named("u", trimmed));
+        TopicList list = new TopicList(false, new TreeMap<>(partitions), List.of());
+
+        assertThat(list.summary("t"))
+                .isEqualTo(new TopicList.Summary("t", 1, 6, 6, 0, false, false, 0, 0, 0));
+        assertThat(list.summary("u"))
+                .isEqualTo(new TopicList.Summary("u", 1, 5, 6, 0, false, true, 0, 0, 0));
     }
 
     @Test

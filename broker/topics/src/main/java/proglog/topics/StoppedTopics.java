@@ -24,6 +24,7 @@ import proglog.topics.catalogue.Catalogue;
 import proglog.topics.partition.CompactedBlock;
 import proglog.topics.partition.KafkaBatch;
 import proglog.topics.partition.KafkaHeader;
+import proglog.topics.partition.MarkerRecord;
 import proglog.topics.partition.StoredBatch;
 import proglog.topics.replicas.ReplicaContext;
 import proglog.topics.replicas.ReplicaFiles;
@@ -119,7 +120,8 @@ public record StoppedTopics(ConsensusConfig node) {
     /// the files of any log.
     public static void unpack(LogRecord stored, Consumer<NestedRecord> records) {
         try {
-            CompactedBlock.decode(stored.value())
+            CompactedBlock.decode(stored.value()).stream()
+                    .filter(survivor -> !MarkerRecord.is(survivor.record()))
                     .forEach(survivor ->
                             records.accept(
                                     nested(survivor.record().offset(), survivor.record().value())));

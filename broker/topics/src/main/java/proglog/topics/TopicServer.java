@@ -50,6 +50,7 @@ import proglog.topics.cluster.Listing;
 import proglog.topics.cluster.NodeStatuses;
 import proglog.topics.decisions.NodeEvent;
 import proglog.topics.partition.IsolationServices;
+import proglog.topics.partition.UncommittedLog;
 import proglog.topics.replicas.CoreLink;
 import proglog.topics.replicas.DiskMetrics;
 import proglog.topics.replicas.EnvelopedLog;
@@ -353,7 +354,7 @@ public final class TopicServer implements AutoCloseable {
         return catalogue
                 .find(name)
                 .flatMap(routes()::here)
-                .map(replica -> new EnvelopedLog(replica.log(), Values.ENVELOPES));
+                .map(replica -> new UncommittedLog(replica.log(), replica.partition()));
     }
 
     /// Why no client may append to the partition `name`; empty if clients may.

@@ -11,6 +11,7 @@ import proglog.Deadline;
 import proglog.LogUnavailableException;
 import proglog.grpc.Failures;
 import proglog.grpc.LogService;
+import proglog.topics.catalogue.ClusterFormat;
 import proglog.topics.catalogue.PartitionNames;
 import proglog.topics.partition.ReplicaState;
 import proglog.topics.replicas.Calls;
@@ -32,6 +33,8 @@ final class TransactionRoutes extends TransactionCallsGrpc.TransactionCallsImplB
 
     // Longer than a coordinator waits for a partition, and short enough to notice a new leader.
     private static final Duration CALL = Duration.ofSeconds(3);
+    private static final Duration RAISE =
+            Duration.ofSeconds(2); // leaves a call time for its marker
 
     private final Routes routes;
     private final LongSupplier producerIds;
@@ -132,14 +135,24 @@ final class TransactionRoutes extends TransactionCallsGrpc.TransactionCallsImplB
     }
 
     private Marker endHere(EndRequest request, Deadline deadline) {
-        find(request)
-                .flatMap(routes::leading)
-                .orElseThrow(
-                        () -> new LogUnavailableException("this node does not lead the partition"))
-                .replicated()
-                .markers()
-                .end(request.getMarker(), deadline);
+        Replica replica =
+                find(request)
+                        .flatMap(routes::leading)
+                        .orElseThrow(() ->
+                                new LogUnavailableException(
+                                        "this node does not lead the partition"));
+        end(replica, request.getMarker(), deadline);
         return request.getMarker();
+    }
+
+    /// Ends a transaction in `replica`, which leads. The marker is an entry of the Raft log in
+    /// either form, so all replicas agree on whether it takes an offset.
+    void end(Replica replica, Marker marker, Deadline deadline) {
+        if (routes.node().registry().tryUse(ClusterFormat.MARKER_OFFSETS, deadline.atMost(RAISE))) {
+            replica.partition().end(marker, deadline);
+        } else {
+            replica.replicated().markers().endWithoutOffset(marker, deadline);
+        }
     }
 
     private Marker call(

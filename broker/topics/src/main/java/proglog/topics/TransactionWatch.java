@@ -76,7 +76,7 @@ final class TransactionWatch {
     private void resolve(Replica replica, Marker open, Deadline deadline) {
         Marker outcome = calls.resolve(open, deadline);
         if (outcome.getKind() != Marker.Kind.KIND_BEGIN) {
-            replica.replicated().markers().end(outcome, deadline);
+            calls.end(replica, outcome, deadline);
         }
     }
 }

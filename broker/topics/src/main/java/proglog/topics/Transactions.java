@@ -306,7 +306,7 @@ public final class Transactions {
                         calls.resolve(
                                 open.getBegin().toBuilder().setKind(Marker.Kind.KIND_ABORT).build(),
                                 deadline);
-                replica.replicated().markers().end(outcome, deadline);
+                calls.end(replica, outcome, deadline);
                 if (outcome.getKind() == Marker.Kind.KIND_COMMIT) {
                     throw RejectionReason.INVALID_TXN_STATE.exception(
                             "the transaction is committed");

@@ -222,7 +222,7 @@ public final class GroupsCommand extends ClientCommand {
         requireNoMembers(group);
         Map<String, Long> before = GroupTables.committed(group);
         Table table = new Table("log", "previous", "position", "lag");
-        Lags lags = Lags.beside(selected.getFirst());
+        PartitionEnds ends = PartitionEnds.beside(selected.getFirst());
         for (var move :
                 new PositionReset(
                                 GroupPositions.PREFIX + group.getName(),
@@ -237,7 +237,7 @@ public final class GroupsCommand extends ClientCommand {
                             Objects.toString(before.get(log), "-"),
                             String.valueOf(move.position()),
                             String.valueOf(
-                                    lags.of(move.log().name(), move.position(), move.there()))));
+                                    ends.lag(move.log().name(), move.position(), move.there()))));
         }
         table.print(out());
     }

@@ -108,8 +108,10 @@ record PositionReset(
 
     private static long atOffset(String offset, SelectedLog log, OffsetRange there) {
         long position = LogPlace.find(offset, log.connection().log(), ZoneId.systemDefault());
-        if (!LostPositionException.isInside(position, there)) {
-            throw LostPositionException.wanted(log.name(), position, there);
+        OffsetRange all =
+                PartitionEnds.upTo(position, there, log.name(), log.connection().cluster());
+        if (!LostPositionException.isInside(position, all)) {
+            throw LostPositionException.wanted(log.name(), position, all);
         }
         return position;
     }

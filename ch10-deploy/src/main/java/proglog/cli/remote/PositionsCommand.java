@@ -15,6 +15,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import proglog.OffsetOutOfRangeException;
+import proglog.OffsetRange;
 import proglog.cli.terminal.LostPositionException;
 import proglog.cli.terminal.Table;
 import proglog.consensus.PositionKey;
@@ -262,7 +263,7 @@ public final class PositionsCommand extends ClientCommand {
     private void print(List<PositionKey> consumers, List<ListedPositions> all) {
         boolean isTopic = server.topic().isPresent();
         boolean hasOwners = consumers.stream().anyMatch(PositionKey::hasOwner);
-        Lags lags = Lags.beside(all.getFirst().log());
+        PartitionEnds ends = PartitionEnds.beside(all.getFirst().log());
         List<String> heading = new ArrayList<>(List.of("consumer", "position", "lag"));
         heading.addAll(1, isTopic ? List.of("partition") : List.of());
         heading.addAll(hasOwners ? List.of("owner") : List.of());
@@ -273,14 +274,14 @@ public final class PositionsCommand extends ClientCommand {
                 String position = saved.of(consumer).map(String::valueOf).orElse("-");
                 List<String> row =
                         new ArrayList<>(
-                                List.of(consumer.name(), position, lag(consumer, saved, lags)));
+                                List.of(consumer.name(), position, lag(consumer, saved, ends)));
                 row.addAll(1, isTopic ? List.of(String.valueOf(partition)) : List.of());
                 row.addAll(hasOwners ? List.of(ConsumerChoice.shownOwner(consumer)) : List.of());
                 table.add(row);
             }
         }
         table.print(out());
-        consumers.forEach(consumer -> all.forEach(saved -> warnIfLost(consumer, saved)));
+        consumers.forEach(consumer -> all.forEach(saved -> warnIfLost(consumer, saved, ends)));
         if (all.stream().anyMatch(one -> consumers.stream().anyMatch(one.replaced()::contains))) {
             note(
                     "a position without an owner stays after a principal has saved that name; once"
@@ -288,17 +289,18 @@ public final class PositionsCommand extends ClientCommand {
         }
     }
 
-    private static String lag(PositionKey consumer, ListedPositions saved, Lags lags) {
+    private static String lag(PositionKey consumer, ListedPositions saved, PartitionEnds ends) {
         long position = saved.of(consumer).orElse(PartitionFigures.NO_POSITION);
-        return String.valueOf(lags.of(saved.log().name(), position, saved.there()));
+        return String.valueOf(ends.lag(saved.log().name(), position, saved.there()));
     }
 
-    private void warnIfLost(PositionKey consumer, ListedPositions saved) {
+    private void warnIfLost(PositionKey consumer, ListedPositions saved, PartitionEnds ends) {
+        OffsetRange there = ends.withMarkers(saved.log().name(), saved.there());
         Long position = saved.offsets().get(consumer);
         if (position != null
                 && !saved.replaced().contains(consumer)
-                && !LostPositionException.isInside(position, saved.there())) {
-            var outside = new OffsetOutOfRangeException(position, saved.there());
+                && !LostPositionException.isInside(position, there)) {
+            var outside = new OffsetOutOfRangeException(position, there);
             note(
                     String.valueOf(
                             LostPositionException.saved(saved.log().name(), consumer, outside)

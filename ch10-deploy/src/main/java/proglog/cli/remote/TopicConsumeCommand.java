@@ -137,10 +137,23 @@ public final class TopicConsumeCommand extends ConsumeCommand {
         long first =
                 options.lastRecords().isPresent()
                         ? Tail.start(view.client()::consumer, there, options.lastRecords().get())
-                        : options.first(cluster.log(), cluster.offsets());
+                        : first(cluster, options);
         try (LogCursor consumer = view.log().follow(first)) {
             options.print(consumer, first, there, out, () -> {});
         }
+    }
+
+    private long first(ClusterConnection cluster, ConsumeOptions options) {
+        OffsetRange there = cluster.offsets();
+        try {
+            return options.first(cluster.log(), there);
+        } catch (OffsetOutOfRangeException pastEnd) {
+            return options.first(cluster.log(), upTo(pastEnd.offset(), there, cluster));
+        }
+    }
+
+    private OffsetRange upTo(long position, OffsetRange there, ClusterConnection cluster) {
+        return PartitionEnds.upTo(position, there, server.log(), cluster.cluster());
     }
 
     private void resume(
@@ -150,7 +163,8 @@ public final class TopicConsumeCommand extends ConsumeCommand {
         try (Consumer consumer = view.client().consumer(saved)) {
             OffsetRange readable = view.offsets();
             // The end is later than the position, which cannot be ahead.
-            OffsetRange there = new OffsetRange(readable.first(), cluster.offsets().next());
+            var records = new OffsetRange(readable.first(), cluster.offsets().next());
+            OffsetRange there = upTo(consumer.position(), records, cluster);
             if (!LostPositionException.isInside(consumer.position(), there)) {
                 throw new OffsetOutOfRangeException(consumer.position(), there);
             }

@@ -31,12 +31,14 @@ final class TopicPrinter {
     private static final Duration IDLE = Duration.ofMillis(100);
     private static final Duration SAVE_PERIOD = Duration.ofSeconds(1);
 
+    private final Proglog cluster;
     private final Topic topic;
     private final Optional<String> name;
     private final ConsumeOptions options;
 
     /// @param name under which the positions are saved
     TopicPrinter(Proglog cluster, String topic, Optional<String> name, ConsumeOptions options) {
+        this.cluster = cluster;
         this.topic = cluster.topic(topic).readUncommitted();
         this.name = name;
         this.options = options;
@@ -92,11 +94,18 @@ final class TopicPrinter {
                         .map(
                                 numbers(logs.size()),
                                 i -> start(logs.get(i), offsets.get(i), readsCommitted));
-        long longest = offsets.stream().mapToLong(OffsetRange::next).max().orElseThrow();
         // Partitions differ in length, so an offset is a mistake only if it is past all their ends.
         long lowest = Collections.min(starts);
+        long longest = offsets.stream().mapToLong(OffsetRange::next).max().orElseThrow();
         if (lowest > longest && !options.follows()) {
-            throw new OffsetOutOfRangeException(lowest, new OffsetRange(0, longest));
+            PartitionEnds ends = PartitionEnds.in(cluster);
+            for (int i = 0; i < logs.size(); i++) {
+                var all = ends.withMarkers(Optional.of(logs.get(i).name()), offsets.get(i));
+                longest = Math.max(longest, all.next());
+            }
+            if (lowest > longest) {
+                throw new OffsetOutOfRangeException(lowest, new OffsetRange(0, longest));
+            }
         }
         return starts;
     }
@@ -136,6 +145,9 @@ final class TopicPrinter {
             long position = positions.get(partition);
             long next = offsets.get(partition).next();
             OffsetRange there = new OffsetRange(Math.min(firsts.get(partition), next), next);
+            if (name.isPresent()) {
+                there = PartitionEnds.upTo(position, there, Optional.of(log.name()), cluster);
+            }
             if (position < there.first() || (name.isPresent() && position > there.next())) {
                 var outside = new OffsetOutOfRangeException(position, there);
                 throw name.isPresent()

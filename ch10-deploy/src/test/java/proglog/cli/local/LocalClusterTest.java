@@ -125,7 +125,7 @@ final class LocalClusterTest {
             assertThat(cli.run("kill", "3").exitCode()).isZero();
             assertThat(cli.run("rebalance", "--yes").printed()).contains("node-3 is down");
             Background.until(() ->
-                    cli.run("servers").printed().matches("id.*\n(node-[012].*\n){3}format 8\n"));
+                    cli.run("servers").printed().matches("id.*\n(node-[012].*\n){3}format 9\n"));
             assertThat(cli.run("up", "3").printed()).contains("rebalance --without <node> --yes");
             assertThat(cli.run("rebalance", "--yes", "--without", "node-3").exitCode()).isZero();
             assertThat(cli.run("kill", "2").exitCode()).isZero();

@@ -118,8 +118,8 @@ final class PartitionCommandsTest {
 
     @Test
     void printsTheFormatOfTheCluster() {
-        assertThat(cli.run("status").printed().lines()).contains("format 8");
-        Background.until(() -> cli.run("servers").printed().lines().anyMatch("format 8"::equals));
+        assertThat(cli.run("status").printed().lines()).contains("format 9");
+        Background.until(() -> cli.run("servers").printed().lines().anyMatch("format 9"::equals));
     }
 
     private TestCli.Result run(String input, String command) {

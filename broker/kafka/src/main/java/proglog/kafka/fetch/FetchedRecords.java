@@ -16,14 +16,17 @@ import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
 import proglog.kafka.protocol.ResponseFrame;
+import proglog.topics.partition.MarkerRecord;
 import proglog.topics.partition.Partition;
 import proglog.topics.transactions.Committed;
+import proglog.topics.v1.Marker;
 
 /// Consecutive batches of one partition, collected for a Fetch response. Not thread-safe.
 ///
 /// A Kafka batch stays in the pooled buffer into which the log read it, until [#writeTo] copies it
 /// into the response. The whole batch is sent, and the consumer skips the records before its
-/// offset. Consecutive envelopes, the records of Proglog's own clients, are encoded as one batch.
+/// offset. Consecutive envelopes, the records of Proglog's own clients, are encoded as one batch,
+/// and a marker as a control batch.
 public final class FetchedRecords implements ResponseFrame.DirectRecords, Partition.Reader {
 
     /// @param bytes the maximum total size of the batches
@@ -94,15 +97,16 @@ public final class FetchedRecords implements ResponseFrame.DirectRecords, Partit
     // Returns whether the marker for the `aborted` records has found room.
     private boolean skip(OffsetRange aborted) {
         long end = Math.min(aborted.next(), wanted.next());
-        if (next < end) {
-            endRun();
-            ByteBuffer marker = AbortMarker.batch();
-            if (!fits(marker.remaining())) {
-                return false;
-            }
-            add(new Piece(end - 1, marker));
-            next = end;
+        return next >= end || addControl(end - 1, ControlBatches.abortedRun());
+    }
+
+    private boolean addControl(long offset, ByteBuffer batch) {
+        endRun();
+        if (!fits(batch.remaining())) {
+            return false;
         }
+        add(new Piece(offset, batch));
+        next = offset + 1;
         return true;
     }
 
@@ -145,6 +149,11 @@ public final class FetchedRecords implements ResponseFrame.DirectRecords, Partit
         if (aborted.isPresent()) {
             return skipFrom(record.offset(), aborted.get());
         }
+        Optional<Marker> marker = MarkerRecord.in(record.value());
+        if (marker.isPresent()) {
+            long millis = record.appendedAt().toEpochMilli();
+            return addControl(record.offset(), ControlBatches.of(marker.get(), millis));
+        }
         long appendTime = Envelopes.appendTime(record);
         if (appendTime != runAppendTime) {
             endRun();
@@ -179,7 +188,7 @@ public final class FetchedRecords implements ResponseFrame.DirectRecords, Partit
         bytes += batch.bytes().remaining();
     }
 
-    /// How many records those offsets hold; compaction may have removed some.
+    /// How many records those offsets hold, without markers and what compaction has removed.
     public long records() {
         return records;
     }

@@ -329,7 +329,7 @@ final class LateRequestsTest {
 
         assertThat(error(abandoned, batch(1))).isEqualTo(NOT_ENOUGH_REPLICAS);
         assertThat(error(abandoned, batch(2))).isEqualTo(NOT_ENOUGH_REPLICAS);
-        assertThat(partition.offsets().next()).isOne();
+        assertThat(partition.transactions().recordsEnd()).isOne();
     }
 
     @Test
@@ -346,7 +346,7 @@ final class LateRequestsTest {
         succeed(live, addPartition(), batch(0), end(true), addPartition());
 
         succeed(abandoned, batch(0));
-        assertThat(partition.offsets().next()).isOne();
+        assertThat(partition.transactions().recordsEnd()).isOne();
     }
 
     @Test
@@ -365,7 +365,7 @@ final class LateRequestsTest {
             succeed(connect(), request);
         }
 
-        assertThat(partition.offsets().next()).isOne();
+        assertThat(partition.transactions().recordsEnd()).isOne();
         assertThat(committedOffset()).isEqualTo(7);
     }
 

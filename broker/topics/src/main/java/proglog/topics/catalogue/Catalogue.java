@@ -79,6 +79,9 @@ public final class Catalogue {
     }
 
     private static byte kind(Change change) {
+        if (change.getFormat() >= ClusterFormat.MARKER_OFFSETS) {
+            return CommandKind.MARKER_OFFSETS;
+        }
         if (change.getFormat() >= ClusterFormat.ALLOCATED_IDS) {
             return CommandKind.ALLOCATED_IDS;
         }
@@ -244,7 +247,9 @@ public final class Catalogue {
                         CommandKind.DENIALS,
                         new byte[all.getFormat() >= ClusterFormat.DENIALS ? 1 : 0],
                         CommandKind.ALLOCATED_IDS,
-                        new byte[all.getFormat() >= ClusterFormat.ALLOCATED_IDS ? 1 : 0]));
+                        new byte[all.getFormat() >= ClusterFormat.ALLOCATED_IDS ? 1 : 0],
+                        CommandKind.MARKER_OFFSETS,
+                        new byte[all.getFormat() >= ClusterFormat.MARKER_OFFSETS ? 1 : 0]));
     }
 
     void restore(Map<Byte, byte[]> sections) throws IOException {

@@ -20,12 +20,16 @@ public final class ClusterFormat {
     /// The catalogue allocates the id of a new partition, which names its first leader.
     public static final int ALLOCATED_IDS = 8;
 
+    /// The marker that ends a transaction takes an offset. A cluster begins to use this format with
+    /// the first such marker.
+    public static final int MARKER_OFFSETS = 9;
+
     /// The oldest format of a node beside which this node runs. The cluster stores it before a
     /// partition opens, so nothing up to it needs the `FormatGate`.
     public static final int OLDEST = ALLOCATED_IDS;
 
     /// The newest format that this node reads.
-    public static final int OWN = ALLOCATED_IDS;
+    public static final int OWN = MARKER_OFFSETS;
 
     // What every version says of a command that it does not know. The entry's checksum was right.
     private static final String UNKNOWN_COMMAND = "a command of version ";

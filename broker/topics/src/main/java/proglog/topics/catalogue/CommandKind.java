@@ -13,14 +13,15 @@ import proglog.Bytes;
 /// | 4 | a partition | | producers and times, in `ReplicaState` |
 /// | 5 | chapter 8 | a packed batch, which here is a `KafkaBatch` | |
 /// | 6 | `kafka:groups` | a change of a group | the `GroupStore` |
-/// | 7 | a partition | a trim offset | the greatest one |
+/// | 7 | a partition | a `TrimCommand` | the greatest offset |
 /// | 8 | the default log | a change of the catalogue's registry | the registry |
-/// | 9 | a partition | a transaction's marker | the `PartitionTransactions` |
+/// | 9 | a partition | a transaction's marker without an offset | the `PartitionTransactions` |
 /// | 10 | `kafka:groups` | a change of a transactional id | all transactional ids |
 /// | 11 | `kafka:groups` | a change of members in the protocol of KIP-848 | the `Rosters` |
 /// | 12 | the default log | as 8, and begins [ClusterFormat#DENIALS] | marks that format |
 /// | 13 | a partition | an `Eviction` of idempotent producers | |
 /// | 14 | the default log | as 3 or 8, and begins [ClusterFormat#ALLOCATED_IDS] | marks that format |
+/// | 15 | the default log | as 8, and begins [ClusterFormat#MARKER_OFFSETS] | marks that format |
 public final class CommandKind {
 
     static final byte CATALOGUE = 3;
@@ -34,6 +35,7 @@ public final class CommandKind {
     static final byte DENIALS = 12;
     public static final byte EVICTION = 13;
     static final byte ALLOCATED_IDS = 14;
+    static final byte MARKER_OFFSETS = 15;
 
     private CommandKind() {}
 

@@ -26,7 +26,8 @@ public record DefaultLogState(Catalogue catalogue, DiskAdmission disk, ExpiryClo
         return kind == CommandKind.CATALOGUE
                 || kind == CommandKind.REGISTRY
                 || kind == CommandKind.DENIALS
-                || kind == CommandKind.ALLOCATED_IDS;
+                || kind == CommandKind.ALLOCATED_IDS
+                || kind == CommandKind.MARKER_OFFSETS;
     }
 
     // A node that has repaired its files starts its engine again.

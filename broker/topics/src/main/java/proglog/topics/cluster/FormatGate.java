@@ -64,6 +64,16 @@ public final class FormatGate {
                 || (!reports.nodes().isEmpty() && lagging(format).isEmpty());
     }
 
+    /// Whether a node holds `format` back, and to ask it would not help: it has reported an earlier
+    /// one, or it is down. Does not block.
+    boolean isHeldBack(int format) {
+        return formats().entrySet().stream()
+                .filter(node -> node.getValue() < format)
+                .anyMatch(node ->
+                        node.getValue() != NodeStatuses.UNKNOWN_FORMAT
+                                || reports.isDown(node.getKey()));
+    }
+
     /// Rejects `change` if it raises the format to one that the cluster may not use. It may ask the
     /// nodes first, for a second at most.
     void admit(Change change) {

@@ -32,6 +32,22 @@ public final class PartitionFigures {
                 : Optional.empty();
     }
 
+    /// How many records clients have ever appended to `partition`.
+    public static long appended(LogInfo partition) {
+        return Math.max(0, partition.getNext() - partition.getMarkers());
+    }
+
+    /// How many records `partition` has at most. It has fewer if compaction has removed some, or if
+    /// it [#mayCountMarkers].
+    public static long records(LogInfo partition) {
+        return Math.min(partition.getNext() - partition.getFirst(), appended(partition));
+    }
+
+    /// Whether [#records] may be too high, because no replica knows how many markers are deleted.
+    public static boolean mayCountMarkers(LogInfo partition) {
+        return partition.getMarkers() > 0 && partition.getFirst() > 0;
+    }
+
     /// The nodes whose replicas are in sync: Kafka's ISR.
     public static List<String> inSync(LogInfo partition) {
         return partition.getCopiesList().stream()
@@ -60,9 +76,9 @@ public final class PartitionFigures {
 
     /// The lag of a consumer at `position` in a log that holds the offsets `held`.
     ///
-    /// As in Kafka, a lag counts offsets, also those whose records compaction has removed. But it
-    /// omits deleted records, and ends with the last committed record, so that a consumer with
-    /// nothing to read has no lag.
+    /// As in Kafka, a lag counts offsets, also those of markers and compacted records. But it omits
+    /// deleted records, and ends with the last committed record, so that a consumer with nothing to
+    /// read has no lag.
     ///
     /// @param committedEnd the offset after that record, or `Long.MAX_VALUE` if none follows it
     public static long lag(long position, OffsetRange held, long committedEnd) {

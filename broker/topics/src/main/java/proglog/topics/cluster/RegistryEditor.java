@@ -1,9 +1,11 @@
 package proglog.topics.cluster;
 
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import proglog.CommitLogException;
 import proglog.Deadline;
 import proglog.topics.catalogue.RegistryChanges;
 import proglog.topics.v1.CatalogueState;
@@ -34,6 +36,23 @@ public record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
                                 Optional.of(raise(all, format))
                                         .filter(_ -> all.getFormat() < format),
                         deadline);
+    }
+
+    /// Whether this node may write `format`. If the cluster does not use it yet, it begins to,
+    /// unless a node holds it back or the default log does not take the change by `deadline`.
+    public boolean tryUse(int format, Deadline deadline) {
+        if (editor.catalogue().state().getFormat() >= format) {
+            return true;
+        }
+        if (editor.gate().isHeldBack(format)) {
+            return false;
+        }
+        try {
+            use(format, deadline);
+            return true;
+        } catch (CommitLogException | StatusRuntimeException _) {
+            return false;
+        }
     }
 
     // An empty change of the registry, which each version of that format applies.

@@ -87,6 +87,7 @@ public record ReplicaSet(
                         .setLeader(leader().map(PartitionLeader::name).orElse(""))
                         .setFirst(report.getFirst())
                         .setNext(report.getNext())
+                        .setMarkers(report.getMarkers())
                         .setBytes(report.getBytes());
         return report.hasCommittedEnd() ? info.setCommittedEnd(report.getCommittedEnd()) : info;
     }

@@ -18,7 +18,7 @@ public sealed interface BatchHeader permits BatchHeader.None, BatchHeader.Expect
     /// There is nothing to check.
     record None() implements BatchHeader {}
 
-    /// The batch must get `offset`. A retry finds its records by `requestId`.
+    /// No record may have `offset` or a later one. A retry finds its records by `requestId`.
     record ExpectedEnd(long offset, long requestId) implements BatchHeader {}
 
     /// The bytes of headers.

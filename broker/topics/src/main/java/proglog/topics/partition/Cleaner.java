@@ -156,7 +156,10 @@ public final class Cleaner {
         long retained = part.isPresent() ? retention.check(policy, part.get()) : 0;
         long first = Math.max(visible.first(), engine.defersToTrims() ? 0 : retained);
         long firstDirty = Math.max(first, cleanEnd);
-        if (policy.compacts() && firstDirty < visible.next()) {
+        boolean isDirty =
+                policy.compacts()
+                        && firstDirty < Math.min(visible.next(), state.transactions().recordsEnd());
+        if (isDirty) {
             if (plannedEnd <= firstDirty) {
                 plan(policy, part.map(one -> one.store().size()).orElse(0L), firstDirty);
             }
@@ -186,7 +189,6 @@ public final class Cleaner {
                 .isPresent()) {
             return clean(policy, part, left, pace);
         }
-        boolean isDirty = policy.compacts() && firstDirty < visible.next();
         settled =
                 Optional.of(
                         new Settled(
@@ -211,6 +213,7 @@ public final class Cleaner {
                 log.nextIndex(),
                 state.records().offsets(),
                 state.transactions().unstable(),
+                state.transactions().recordsEnd(),
                 engine.defersToTrims());
     }
 

@@ -101,7 +101,11 @@ final class CommittedCursor implements LogCursor {
         while (true) {
             if (position >= known.end()) {
                 compactedEnd = transactions.compactedEnd();
-                known = transactions.committedFrom(position, compactedEnd);
+                // Markers may lie below the last stable offset, so the last record is the limit.
+                known =
+                        transactions
+                                .committedFrom(position, compactedEnd)
+                                .upTo(transactions.readableEnd());
             }
             if (position >= known.end()) {
                 return false;

@@ -1,6 +1,5 @@
 package proglog.topics.partition;
 
-import java.time.Duration;
 import java.time.Instant;
 import proglog.Batch;
 import proglog.CommitLog;
@@ -11,7 +10,6 @@ import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
-import proglog.topics.transactions.PartitionTransactions;
 
 /// The committed records of a replica, for reading. Thread-safe. It does not close `log`.
 ///
@@ -21,16 +19,14 @@ import proglog.topics.transactions.PartitionTransactions;
 ///   view      c     c                  offsets() is [0, 3); the last stable offset is 5
 /// ```
 ///
-/// Aborted records are gaps, as after compaction. The view ends after its last record, and not at
-/// the last stable offset, so a client that reads up to the end waits for nothing. It begins in a
-/// gap if the last deleted records were aborted, so a client that stands there can go on.
+/// Aborted records are gaps, as markers are. The view ends after its last record, and not at the
+/// last stable offset, so a client that reads up to the end waits for nothing. It begins in a gap
+/// if the last deleted records were aborted, so a client that stands there can go on.
 ///
-/// @param log all records of `partition`, in the form that the client wants
+/// @param log the [UncommittedLog] of `partition`, in the form that the client wants
 public record CommittedLog(CommitLog log, Partition partition) implements CommitLog {
 
     private static final long PAST_END = Long.MAX_VALUE - 1;
-    private static final Duration APPLYING = Duration.ofSeconds(2);
-    private static final Duration PAUSE = Duration.ofMillis(1);
 
     @Override
     public OffsetRange append(Batch batch, Deadline deadline) {
@@ -49,11 +45,21 @@ public record CommittedLog(CommitLog log, Partition partition) implements Commit
         if (aborted.isPresent()) {
             throw outOfRange(offset, new OffsetRange(aborted.get().next(), there.next()));
         }
-        LogRecord record = log.read(offset, Consistency.LOCAL, deadline);
+        LogRecord record = readWithin(offset, there, deadline);
         if (partition.compactedEnd() < compactedEnd) {
             throw new LogUnavailableException("the compacted records were deleted meanwhile");
         }
         return record;
+    }
+
+    private LogRecord readWithin(long offset, OffsetRange there, Deadline deadline) {
+        try {
+            return log.read(offset, Consistency.LOCAL, deadline);
+        } catch (OffsetOutOfRangeException gap) {
+            long first = gap.range().first();
+            throw new OffsetOutOfRangeException(
+                    offset, new OffsetRange(first, Math.max(first, there.next())));
+        }
     }
 
     // Such a read does not reach `log`, which counts the other failures.
@@ -66,7 +72,7 @@ public record CommittedLog(CommitLog log, Partition partition) implements Commit
     private OffsetRange held(Consistency consistency, Deadline deadline) {
         try {
             var _ = partition.log().read(PAST_END, consistency, deadline);
-            return log.offsets();
+            return partition.offsets();
         } catch (OffsetOutOfRangeException pastEnd) {
             return pastEnd.range();
         }
@@ -74,16 +80,11 @@ public record CommittedLog(CommitLog log, Partition partition) implements Commit
 
     @Override
     public OffsetRange offsets() {
-        return committed(log.offsets());
+        return committed(partition.offsets());
     }
 
-    // The log shows a batch a moment before the transactions see it.
     private OffsetRange committed(OffsetRange held) {
-        PartitionTransactions transactions = partition.transactions();
-        if (!Deadline.after(APPLYING).poll(PAUSE, () -> transactions.hasApplied(held))) {
-            throw new LogUnavailableException("the replica is still applying its records");
-        }
-        return transactions.readable(held);
+        return partition.transactionsOf(held).readable(held);
     }
 
     /// The result may be an aborted or undecided record, at which a cursor can begin.

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import proglog.Bytes;
 import proglog.LogRecord;
 import proglog.OffsetRange;
@@ -19,8 +20,9 @@ import proglog.topics.partition.CompactedBlock.Survivor;
 /// The compacted prefix of a log: [CompactedBlock]s in a [SealedStore]. Immutable, but reads fail
 /// once the engine has replaced the store.
 ///
-/// The record at the part's last offset is always kept. So a record follows every gap, and a
-/// consumer can reach the end of the log. The store's summary holds a sparse index:
+/// The part's last record is always kept, and so is a marker at its last offset. So something
+/// follows every gap, and a consumer of either protocol can reach its end of the log. The store's
+/// summary holds a sparse index:
 ///
 /// ```text
 ///   | version: 1 | records: 8 | oldest tombstone's time: 8 | (offset: 8, time: 8, file position: 8) ... |
@@ -137,7 +139,8 @@ public record CompactedPart(
         }
     }
 
-    /// Writes a compacted part. Not thread-safe.
+    /// Writes a compacted part, without the markers and the expired tombstones that no consumer
+    /// needs to reach its end. Not thread-safe.
     static final class Writer {
 
         // When the index reaches this size, the writer drops every second entry.
@@ -145,23 +148,49 @@ public record CompactedPart(
 
         private final SealedStore.Writer file;
         private final OffsetRange offsets;
+        private final long expiredMillis;
         private List<BlockStart> index = new ArrayList<>();
         private CompactedBlock block = new CompactedBlock();
         private long blocks;
         private long stride = 1;
         private long count;
         private long tombstoneMillis = Survivor.NO_TOMBSTONE;
+        private long lastTombstoneMillis = Survivor.NO_TOMBSTONE; // counts once a record follows
+        private @Nullable Survivor expired; // the last record, which a later one makes needless
 
-        Writer(SealedStore.Writer file, OffsetRange offsets) {
+        /// @param expiredMillis tombstones that a cleaning has seen before this time have expired
+        Writer(SealedStore.Writer file, OffsetRange offsets, long expiredMillis) {
             this.file = file;
             this.offsets = offsets;
+            this.expiredMillis = expiredMillis;
         }
 
         void add(Survivor survivor) throws IOException {
-            count++;
-            if (survivor.record().offset() != offsets.next() - 1) {
-                tombstoneMillis = Math.min(tombstoneMillis, survivor.tombstoneMillis());
+            if (MarkerRecord.is(survivor.record())) {
+                if (survivor.record().offset() == offsets.next() - 1) {
+                    keepExpired();
+                    write(survivor);
+                }
+                return;
             }
+            tombstoneMillis = Math.min(tombstoneMillis, lastTombstoneMillis);
+            boolean hasExpired = survivor.tombstoneMillis() < expiredMillis;
+            expired = hasExpired ? survivor : null;
+            lastTombstoneMillis = hasExpired ? Survivor.NO_TOMBSTONE : survivor.tombstoneMillis();
+            if (!hasExpired) {
+                write(survivor);
+            }
+        }
+
+        private void keepExpired() throws IOException {
+            if (expired != null) {
+                write(expired);
+                expired = null;
+            }
+        }
+
+        private void write(Survivor survivor) throws IOException {
+            count++;
             block.add(survivor);
             if (block.isFull()) {
                 endBlock();
@@ -190,6 +219,7 @@ public record CompactedPart(
 
         /// Completes and syncs the file, and returns the number of its records.
         long finish() throws IOException {
+            keepExpired();
             if (!block.isEmpty()) {
                 endBlock();
             }

@@ -20,7 +20,8 @@ import proglog.topics.transactions.PartitionTransactions;
 ///
 /// The first pass finds the [Superseded] records, and the second pass copies all other records. A
 /// tombstone expires only in the compacted part, where no earlier record has the same key. A record
-/// without a key was appended before compaction was enabled, and is kept.
+/// without a key was appended before compaction was enabled, and is kept. A marker is kept only at
+/// the last offset.
 ///
 /// @param offsets the offsets that the new compacted part covers, all of which are stable
 /// @param transactions knows the aborted records, which both passes skip, so that none supersedes a
@@ -61,7 +62,7 @@ record Compaction(
             if (firstDirty() < offsets.next()) {
                 find(superseded, aborted, shift);
             }
-            CompactedPart.Writer after = new CompactedPart.Writer(file, offsets);
+            CompactedPart.Writer after = new CompactedPart.Writer(file, offsets, expiredMillis);
             copy(superseded, aborted, shift, after);
             superseded.verify();
             return after.finish();
@@ -93,10 +94,7 @@ record Compaction(
             Superseded superseded, OffsetRanges aborted, long shift, CompactedPart.Writer after)
             throws IOException {
         forEachClean((number, survivor) -> {
-            boolean hasExpired =
-                    survivor.tombstoneMillis() < expiredMillis
-                            && survivor.record().offset() != offsets.next() - 1;
-            if (!superseded.contains(number) && !hasExpired) {
+            if (!superseded.contains(number)) {
                 after.add(survivor);
             }
         });

@@ -1,6 +1,7 @@
 package proglog.topics.partition;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,28 +22,35 @@ import proglog.Consistency;
 import proglog.Deadline;
 import proglog.LogCursor;
 import proglog.LogRecord;
+import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
 import proglog.consensus.Consensus;
 import proglog.consensus.ReplicatedLog;
 import proglog.observability.MeteredLog;
 import proglog.observability.Telemetry;
+import proglog.topics.catalogue.ClusterFormat;
 import proglog.topics.catalogue.History;
 import proglog.topics.catalogue.Holdings;
 import proglog.topics.catalogue.TopicSettings;
 import proglog.topics.transactions.PartitionTransactions;
+import proglog.topics.v1.Marker;
 
 /// This node's replica of a partition, and the only way to its records, as `UnifiedLog` is in
 /// Kafka. Thread-safe.
 ///
 /// ```text
-///   append   TopicRules ──▶ Raft's leader: ReplicaState#admit ──▶ an entry on a majority
+///   append   TopicRules ──▶ Raft's leader: Admission ──▶ an entry on a majority
 ///   read     the compacted part, or Raft's entries ──▶ StoredBatch ──▶ a Reader
 /// ```
 ///
 /// Kafka's producers append a [KafkaBatch], and our own clients append envelopes. Each kind of
-/// client reads both. As a [CommitLog], a partition's values are envelopes.
+/// client reads both. As a [CommitLog], a partition's values are envelopes, also those of its
+/// [MarkerRecord]s.
 public final class Partition implements CommitLog {
+
+    private static final Duration APPLYING = Duration.ofSeconds(2);
+    private static final Duration PAUSE = Duration.ofMillis(1);
 
     private final ReplicatedLog log;
     private final ReplicaState state;
@@ -129,6 +137,12 @@ public final class Partition implements CommitLog {
         List<Bytes> stored = new ArrayList<>(rules().apply(envelopes).values());
         stored.set(0, BatchHeader.Codec.prepend(condition, stored.getFirst()));
         return metered.append(Batch.of(stored), deadline);
+    }
+
+    /// Ends a transaction with `marker`, which takes an offset unless the partition has it already.
+    /// Returns when a majority has it. All nodes must read [ClusterFormat#MARKER_OFFSETS].
+    public void end(Marker marker, Deadline deadline) {
+        var _ = log.append(Batch.of(MarkerRecord.envelope(marker)), deadline);
     }
 
     private TopicRules rules() {
@@ -254,6 +268,14 @@ public final class Partition implements CommitLog {
     /// Its open transactions, and which records are committed.
     public PartitionTransactions transactions() {
         return state.transactions();
+    }
+
+    /// The same, once they have seen the offsets `held`. The log shows a batch a moment earlier.
+    PartitionTransactions transactionsOf(OffsetRange held) {
+        if (!Deadline.after(APPLYING).poll(PAUSE, () -> transactions().hasApplied(held))) {
+            throw new LogUnavailableException("the replica is still applying its records");
+        }
+        return transactions();
     }
 
     /// Where the partition was truncated.

@@ -2,6 +2,7 @@ package proglog.topics.partition;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
@@ -16,17 +17,26 @@ import proglog.topics.catalogue.Rejection;
 /// drops the entry.
 final class ProposedEnd {
 
+    private final LongSupplier recordsEnd;
     private long term; // of the last proposal; guarded by this, as those below
     private long unapplied; // records that were proposed in that term
     private long appliedIndex;
 
-    /// Fails unless the next batch of the term `in` gets `offset` in `log`.
-    synchronized void require(long in, long offset, CommandLog log) {
-        if ((in == term && unapplied != 0)
-                || log.nextIndex() <= appliedIndex
-                || log.nextOffset() != offset) {
+    /// @param recordsEnd returns the offset after the last applied record that is no marker
+    ProposedEnd(LongSupplier recordsEnd) {
+        this.recordsEnd = recordsEnd;
+    }
+
+    /// Fails unless only markers lie between `offset` and the next batch of the term `in`.
+    /// Proposals come one at a time, so a log that is settled stays so during this call.
+    void require(long in, long offset, CommandLog log) {
+        if (!isSettled(in, log) || offset < recordsEnd.getAsLong() || offset > log.nextOffset()) {
             throw Rejection.UNEXPECTED_END.exception();
         }
+    }
+
+    private synchronized boolean isSettled(long in, CommandLog log) {
+        return (in != term || unapplied == 0) && log.nextIndex() > appliedIndex;
     }
 
     /// Runs the `proposal` of so many `records`, which count until they are applied or rejected.

@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import proglog.Bytes;
 import proglog.OffsetRange;
@@ -28,7 +27,6 @@ import proglog.consensus.BatchView;
 import proglog.consensus.CommandLog;
 import proglog.consensus.Consensus;
 import proglog.consensus.LogExtension;
-import proglog.consensus.PositionCommand;
 import proglog.consensus.jraft.LogCleaning;
 import proglog.topics.catalogue.AgeClock;
 import proglog.topics.catalogue.CleanupPolicy;
@@ -40,11 +38,12 @@ import proglog.topics.transactions.Markers;
 import proglog.topics.transactions.PartitionTransactions;
 import proglog.topics.transactions.RecentAborts;
 import proglog.topics.transactions.TransactionStore;
+import proglog.topics.transactions.Trim;
+import proglog.topics.v1.Marker;
 import proglog.topics.v1.PartitionEntry;
-import proglog.topics.v1.ProducerEpoch;
 
-/// The replicated state of a partition other than its records, and the checks that the leader makes
-/// before a proposal. Thread-safe.
+/// The replicated state of a partition other than its records. By that state, the leader's
+/// [Admission] checks each proposal. Thread-safe.
 ///
 /// The [Sequences] of Kafka's producers and the [TimeIndex] are derived from the batches, and the
 /// [PartitionTransactions] from batches and markers. Consumer groups and transactional ids have
@@ -65,7 +64,6 @@ public final class ReplicaState implements LogExtension {
     private final DiskAdmission disk;
     private final Sequences sequences;
     private final History history;
-    private final ProposedEnd end = new ProposedEnd();
     private final TimeIndex times = new TimeIndex(this::firstIndex);
     private final GroupStore.State groups = new GroupStore.State();
     private final TransactionStore transactionalIds =
@@ -74,6 +72,8 @@ public final class ReplicaState implements LogExtension {
             new PartitionTransactions(this::compactedEnd);
     private final RecentAborts aborts = new RecentAborts();
     private final Markers markers = new Markers(this::engine, transactions);
+    private final ProposedEnd end = new ProposedEnd(transactions::recordsEnd);
+    private final Admission admission;
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
     private volatile Optional<Consensus<?>> engine = Optional.empty(); // set once, by started
     private volatile Optional<LogCleaning> cleaning = Optional.empty(); // set once, by started
@@ -81,11 +81,12 @@ public final class ReplicaState implements LogExtension {
     private volatile CleanupPolicy policy; // written by configure
     private volatile AgeClock ageClock = AgeClock.RUNNING; // the same
     private volatile long reachedMillis = Long.MAX_VALUE; // the same; later times expire nothing
-    private volatile long trimmed; // written by trimTo
+    private volatile long trimmed; // written by trim
 
     public ReplicaState(PartitionEntry partition, DiskAdmission disk) {
         this.disk = disk;
         this.sequences = new Sequences(partition);
+        this.admission = new Admission(this::engine, disk, sequences, transactions, markers, end);
         this.history = History.of(partition);
         this.policy = CleanupPolicy.of(partition, Long.MAX_VALUE);
     }
@@ -105,7 +106,7 @@ public final class ReplicaState implements LogExtension {
     public void started(Consensus<?> started) {
         engine = Optional.of(started);
         cleaning = Optional.of(LogCleaning.of(started));
-        trimTo(0);
+        trim(Trim.below(0));
     }
 
     @Override
@@ -144,67 +145,7 @@ public final class ReplicaState implements LogExtension {
     @Override
     public CompletableFuture<OffsetRange> admit(
             long term, Bytes command, Function<Bytes, CompletableFuture<OffsetRange>> propose) {
-        if (GroupStore.onlyDeletes(command) || PositionCommand.deletes(command)) {
-            return propose.apply(command);
-        }
-        return disk.admitToPartition(
-                command.length(),
-                () -> engine().nodes(),
-                () ->
-                        BatchView.of(command)
-                                .map(batch -> admitBatch(term, packed(batch), propose))
-                                .orElseGet(() -> propose.apply(command)));
-    }
-
-    // Kafka's port packs its batches. One that was retried or forwarded comes as a single value.
-    private static BatchView packed(BatchView batch) {
-        return KafkaHeader.in(batch.first())
-                .map(header -> batch.isPacked() ? batch : batch.pack(header.count()))
-                .map(KafkaHeader::withAppendTime)
-                .orElse(batch);
-    }
-
-    private CompletableFuture<OffsetRange> admitBatch(
-            long term, BatchView batch, Function<Bytes, CompletableFuture<OffsetRange>> propose) {
-
-        transactionalProducer(batch).ifPresent(this::requireTransaction);
-        Supplier<CompletableFuture<OffsetRange>> counted =
-                () -> end.propose(term, batch.count(), () -> propose.apply(batch.command()));
-        return switch (BatchHeader.Codec.read(batch.first())) {
-            case Stamp stamp when stamp.producer() >= 0 -> {
-                requireFirstAfterMarker(stamp);
-                long millis = Math.min(batch.timeMillis(), reachedMillis);
-                yield sequences.propose(term, stamp, batch.count(), millis, counted);
-            }
-            case BatchHeader.ExpectedEnd expected -> {
-                end.require(term, expected.offset(), engine().commands().orElseThrow());
-                yield counted.get();
-            }
-            case Stamp _, BatchHeader.None _ -> counted.get();
-        };
-    }
-
-    // As in Kafka, only an unknown producer may begin anywhere, and a marker makes it known.
-    private void requireFirstAfterMarker(Stamp stamp) {
-        if (stamp.sequence() != 0
-                && transactions.hasEndedAny(stamp.producer())
-                && sequences.hasNeverHad(stamp.producer())) {
-            throw ProducerRejection.GAP.exception();
-        }
-    }
-
-    private static Optional<ProducerEpoch> transactionalProducer(BatchView batch) {
-        return KafkaHeader.in(batch.first()).flatMap(KafkaHeader::transactionalProducer);
-    }
-
-    // A batch that passes may still come after the end of its transaction, and is then aborted.
-    private void requireTransaction(ProducerEpoch producer) {
-        if (!markers.admit(producer)) {
-            throw ProducerRejection.NO_TRANSACTION.exception();
-        }
-        if (transactions.ranges() >= PartitionTransactions.MAX_RANGES) {
-            throw ProducerRejection.TOO_MANY_ABORTS.exception();
-        }
+        return admission.admit(term, command, reachedMillis, propose);
     }
 
     @Override
@@ -216,7 +157,7 @@ public final class ReplicaState implements LogExtension {
     public void apply(long index, Bytes command) {
         ByteBuffer content = CommandKind.content(command);
         switch (command.byteAt(0)) {
-            case CommandKind.TRIM -> trimTo(content.getLong());
+            case CommandKind.TRIM -> trim(TrimCommand.decode(content));
             case CommandKind.TRANSACTIONS -> transactionalIds.apply(content);
             case CommandKind.MARKER -> {
                 aborts.applied(transactions.apply(content));
@@ -243,9 +184,9 @@ public final class ReplicaState implements LogExtension {
 
     // The engine applies entries while it is still starting, so two threads may call this method.
     // The method does not wait for Raft.
-    private synchronized void trimTo(long offset) {
-        trimmed = Math.max(trimmed, offset);
-        transactions.trim(trimmed);
+    private synchronized void trim(Trim trim) {
+        transactions.trim(trim); // first, so that a reader that fails can ask what it has lost
+        trimmed = Math.max(trimmed, trim.offset());
         cleaning.ifPresent(started -> started.trim(trimmed));
     }
 
@@ -253,7 +194,6 @@ public final class ReplicaState implements LogExtension {
     public void applied(long index, Bytes command, OffsetRange offsets) {
         BatchView batch = BatchView.of(command).orElseThrow();
         long latest = batch.timeMillis();
-        end.applied(index, batch.count());
         sequences.expire(Math.min(batch.timeMillis(), reachedMillis));
         if (BatchHeader.Codec.read(batch.first()) instanceof Stamp stamp) {
             latest = stamp.latest();
@@ -263,7 +203,14 @@ public final class ReplicaState implements LogExtension {
             }
         }
         times.add(index, offsets, command.length(), latest);
-        transactions.applied(offsets, transactionalProducer(batch));
+        Optional<Marker> marker = MarkerRecord.in(batch.first());
+        if (marker.isPresent()) {
+            transactions.applied(offsets.first(), marker.get());
+            aborts.applied(marker.get());
+        } else {
+            transactions.applied(offsets, Admission.transactionalProducer(batch));
+        }
+        end.applied(index, batch.count()); // last, because a condition then trusts the transactions
         wake();
     }
 
@@ -311,7 +258,7 @@ public final class ReplicaState implements LogExtension {
         if (in.available() > 0) {
             sequences.readFrom(in);
         }
-        trimTo(first);
+        trim(Trim.below(first));
     }
 
     @Override

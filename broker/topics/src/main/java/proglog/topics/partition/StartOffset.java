@@ -1,6 +1,5 @@
 package proglog.topics.partition;
 
-import com.google.common.primitives.Longs;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -9,7 +8,6 @@ import proglog.Deadline;
 import proglog.OffsetRange;
 import proglog.background.BackgroundFailures;
 import proglog.background.BackgroundThread;
-import proglog.topics.catalogue.CommandKind;
 import proglog.topics.catalogue.TopicSettings;
 
 /// Moves the first offset of a partition by replicated trims, so that the offset is the same on all
@@ -43,13 +41,7 @@ public final class StartOffset {
     /// bypasses the admission, so that it frees a full disk.
     void raise(long term, long offset, Deadline deadline) {
         if (offset > state.trimmed()) {
-            var _ =
-                    deadline.await(
-                            state.engine()
-                                    .propose(
-                                            term,
-                                            CommandKind.command(
-                                                    CommandKind.TRIM, Longs.toByteArray(offset))));
+            var _ = deadline.await(state.engine().propose(term, TrimCommand.below(offset, state)));
         }
     }
 

@@ -11,8 +11,9 @@ public final class TransactionReports {
 
     private TransactionReports() {}
 
-    /// Adds the transaction that begins at the last stable offset, if there is one.
+    /// Adds the number of markers, and the transaction that begins at the last stable offset.
     public static void report(PartitionTransactions transactions, ReplicaReport.Builder report) {
+        report.setMarkers(transactions.markers());
         transactions.open().stream()
                 .findFirst()
                 .filter(open -> open.getOffsetsCount() > 0)

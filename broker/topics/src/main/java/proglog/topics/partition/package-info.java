@@ -3,9 +3,9 @@
 /// protocols obey the same rules.
 ///
 /// **Appends and reads.** [ReplicaState] is what a partition replicates beside its records. It
-/// checks a proposal by its [BatchHeader], and applies the entries. [PartitionReads] reads them,
-/// and [StartOffset] replicates retention. No lock that Raft's applying thread needs is held during
-/// a proposal.
+/// applies the entries, and [Admission] checks a proposal by its [BatchHeader]. [PartitionReads]
+/// reads them, and [StartOffset] replicates retention. No lock that Raft's applying thread needs is
+/// held during a proposal.
 ///
 /// **Batches.** A [KafkaBatch] is a batch on its way into a partition, and [StoredBatch] decodes a
 /// Raft entry. Both run on their caller's thread. A batch is validated before it is proposed, in
@@ -28,11 +28,11 @@
 /// result, so a crash leaves the old records or the new ones. The result has no aborted record: a
 /// cleaning fails unless the replica knows the outcome of each record that it copies.
 ///
-/// **Isolation.** [CommittedLog] shows a partition to our own clients as `read_committed`, on its
-/// caller's thread. The view has no aborted or undecided record, and its last offset is a record,
-/// so a client reads it as it reads a compacted partition. [IsolationServices] serves it to other
-/// nodes, under a name of its own. [TransactionReports] says which transaction holds the partition
-/// back.
+/// **Isolation.** A [MarkerRecord] ends a transaction, and takes an offset. Our own clients get no
+/// marker: [UncommittedLog] shows them all other records, and [CommittedLog] only the committed
+/// ones, each on its caller's thread. The last offset of either view is a record, so a client reads
+/// it as it reads a compacted partition. [IsolationServices] serves the second to other nodes,
+/// under a name of its own. [TransactionReports] says which transaction holds the partition back.
 @NullMarked
 package proglog.topics.partition;
 

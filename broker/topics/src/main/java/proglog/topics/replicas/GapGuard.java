@@ -9,22 +9,22 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import proglog.CommitLog;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
+import proglog.topics.partition.Partition;
 import proglog.v1.ConsumeRequest;
 import proglog.v1.ConsumeResponse;
 
 /// Fails a stream that would give a client a wrong picture of a compacted partition. Thread-safe.
 ///
 /// A released client that reconnects reads its last record again, and discards it. If compaction
-/// has removed that record, the client would discard the next one. So a stream begins in a gap only
-/// if its request accepts gaps.
+/// has removed that record, the client would discard the next one. So a stream begins in such a gap
+/// only if its request accepts gaps. A marker has never been a record, so a stream may begin there.
 ///
 /// @param mayLackTombstones as in [Replica#mayLackTombstones]
 /// @param allAcceptGaps whether no released client can make these calls
-record GapGuard(CommitLog log, BooleanSupplier mayLackTombstones, boolean allAcceptGaps)
+record GapGuard(Partition partition, BooleanSupplier mayLackTombstones, boolean allAcceptGaps)
         implements ServerInterceptor {
 
     private static final long ANY = -1;
@@ -73,9 +73,11 @@ record GapGuard(CommitLog log, BooleanSupplier mayLackTombstones, boolean allAcc
                 first.hasRecord()
                         ? first.getRecord().getOffset()
                         : first.getBatches(0).getFirstOffset();
-        if (expected != ANY && offset != expected) {
+        if (expected != ANY && offset != expected && expected < partition.compactedEnd()) {
             throw new OffsetOutOfRangeException(
-                    expected, new OffsetRange(offset, Math.max(offset + 1, log.offsets().next())));
+                    expected,
+                    new OffsetRange(
+                            offset, Math.max(offset + 1, partition.transactions().recordsEnd())));
         }
     }
 }

@@ -45,6 +45,7 @@ import proglog.topics.partition.Partition;
 import proglog.topics.partition.ReplicaState;
 import proglog.topics.partition.Superseded;
 import proglog.topics.partition.TransactionReports;
+import proglog.topics.partition.UncommittedLog;
 import proglog.topics.v1.PartitionEntry;
 import proglog.topics.v1.ReplicaEntry;
 import proglog.topics.v1.ReplicaReport;
@@ -168,12 +169,13 @@ public final class Replica implements AutoCloseable {
 
     private void serve(Values values, PositionsService positions, PeerNetwork group) {
         // A quiescent replica has all that its leader reports, and wakes when that changes.
-        CommitLog records =
-                log.forClients(new EnvelopedLog(partition, values), quiescence::isQuiescent);
+        var uncommitted =
+                new UncommittedLog(log.forClients(partition, quiescence::isQuiescent), partition);
+        CommitLog records = new EnvelopedLog(uncommitted, values);
         CommitLog committed = new CommittedLog(records, partition);
         List<BindableService> services =
                 List.of(
-                        CallPrincipal.tell(new ReplicaService(partition, values, positions)),
+                        CallPrincipal.tell(new ReplicaService(uncommitted, values, positions)),
                         () -> guarded(records, false),
                         () -> IsolationServices.committed(guarded(committed, true)),
                         new IsolationServices(partition.transactions()),
@@ -195,7 +197,7 @@ public final class Replica implements AutoCloseable {
 
     private ServerServiceDefinition guarded(CommitLog records, boolean hasGaps) {
         return ServerInterceptors.intercept(
-                new LogService(records), new GapGuard(log, this::mayLackTombstones, hasGaps));
+                new LogService(records), new GapGuard(partition, this::mayLackTombstones, hasGaps));
     }
 
     /// What serves the method with this full name.

@@ -8,6 +8,7 @@ import proglog.Batch;
 import proglog.Bytes;
 import proglog.Consistency;
 import proglog.Deadline;
+import proglog.LogRecord;
 import proglog.LogUnavailableException;
 import proglog.OffsetOutOfRangeException;
 import proglog.OffsetRange;
@@ -22,7 +23,9 @@ import proglog.logs.v1.TrimLogRequest;
 import proglog.topics.catalogue.Rejection;
 import proglog.topics.cluster.CatalogueEditor;
 import proglog.topics.partition.BatchHeader;
+import proglog.topics.partition.MarkerRecord;
 import proglog.topics.partition.Partition;
+import proglog.topics.partition.UncommittedLog;
 import proglog.topics.replicas.Replica.Values;
 import proglog.v1.GetOffsetsResponse;
 
@@ -33,13 +36,15 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
     private static final int MAX_VALUES = 100_000;
     private static final Duration PAUSE = Duration.ofMillis(2);
 
+    private final UncommittedLog view;
     private final Partition partition;
     private final ReplicatedLog log;
     private final Values values;
     private final PositionsService positions;
 
-    ReplicaService(Partition partition, Values values, PositionsService positions) {
-        this.partition = partition;
+    ReplicaService(UncommittedLog view, Values values, PositionsService positions) {
+        this.view = view;
+        this.partition = view.partition();
         this.log = partition.log();
         this.values = values;
         this.positions = positions;
@@ -93,20 +98,24 @@ final class ReplicaService extends LogsGrpc.LogsImplBase {
         }
     }
 
-    // Empty if the log does end there.
+    // Empty if the log does end there, or has only markers from there on.
     private Optional<AppendIfResponse> explain(
             AppendIfRequest request, BatchHeader condition, Deadline deadline) {
+        long offset = partition.transactions().skipTrimmedMarkers(request.getEnd());
         try {
-            Bytes there = log.read(request.getEnd(), Consistency.LINEARIZABLE, deadline).value();
+            LogRecord there = log.read(offset, Consistency.LINEARIZABLE, deadline);
+            while (MarkerRecord.is(there)) {
+                there = log.read(++offset, Consistency.LOCAL, deadline);
+            }
             return Optional.of(
-                    BatchHeader.Codec.read(there).equals(condition)
-                            ? appended(request.getEnd() + request.getValuesCount())
-                            : rejected(log.offsets()));
+                    BatchHeader.Codec.read(there.value()).equals(condition)
+                            ? appended(offset + request.getValuesCount())
+                            : rejected(view.offsets()));
         } catch (OffsetOutOfRangeException outside) {
-            return Optional.of(outside.range())
-                    .filter(range ->
-                            range.next() != request.getEnd() && !range.contains(request.getEnd()))
-                    .map(ReplicaService::rejected);
+            OffsetRange held = outside.range();
+            return held.next() == offset || held.contains(offset)
+                    ? Optional.empty()
+                    : Optional.of(rejected(view.shown(held)));
         }
     }
 

@@ -13,6 +13,11 @@ import proglog.OffsetRange;
 /// @param aborted in ascending order
 public record Committed(long end, List<OffsetRange> aborted) {
 
+    /// The same, but it ends at `limit` at the latest.
+    public Committed upTo(long limit) {
+        return new Committed(Math.min(end, limit), aborted);
+    }
+
     /// The run of aborted records that has `offset`.
     public Optional<OffsetRange> abortedAt(long offset) {
         for (OffsetRange range : aborted) {

@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import proglog.Deadline;
 import proglog.LogUnavailableException;
+import proglog.OffsetRange;
 import proglog.consensus.Consensus;
 import proglog.topics.catalogue.CommandKind;
 import proglog.topics.v1.Marker;
@@ -21,6 +22,7 @@ public final class Markers {
     private final Supplier<Consensus<?>> engine;
     private final PartitionTransactions applied;
     private final Map<ProducerEpoch, Marker> beginning = new ConcurrentHashMap<>(); // until applied
+    private final Map<Marker, CompletableFuture<OffsetRange>> ending = new ConcurrentHashMap<>();
 
     public Markers(Supplier<Consensus<?>> engine, PartitionTransactions applied) {
         this.engine = engine;
@@ -43,8 +45,25 @@ public final class Markers {
                         .whenComplete((_, _) -> beginning.remove(marker.getProducer(), marker));
     }
 
-    /// Returns when a majority has `marker`.
-    public void end(Marker marker, Deadline deadline) {
+    /// Runs the `proposal` of the record with `marker`, unless the transaction has its marker, or
+    /// one is in flight. The calls come one at a time.
+    public CompletableFuture<OffsetRange> admitEnd(
+            Marker marker, Supplier<CompletableFuture<OffsetRange>> proposal) {
+        Marker transaction = marker.toBuilder().clearKind().clearMillis().build();
+        CompletableFuture<OffsetRange> inFlight = ending.get(transaction);
+        if (inFlight != null) {
+            return inFlight.copy();
+        }
+        if (applied.hasEnded(marker)) {
+            return CompletableFuture.completedFuture(new OffsetRange(0, 0));
+        }
+        CompletableFuture<OffsetRange> result = proposal.get();
+        ending.put(transaction, result);
+        return result.whenComplete((_, _) -> ending.remove(transaction, result));
+    }
+
+    /// Ends a transaction as the formats before 9 do, and returns when a majority has `marker`.
+    public void endWithoutOffset(Marker marker, Deadline deadline) {
         if (!applied.hasEnded(marker)) {
             var _ = deadline.await(propose(marker));
         }

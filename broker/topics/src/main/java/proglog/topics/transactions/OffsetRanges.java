@@ -50,6 +50,12 @@ public final class OffsetRanges {
         return rank % 2 == 1 ? Optional.of(get(rank / 2)) : Optional.empty();
     }
 
+    /// The end of the last range that ends at `offset` or before; 0 if there is none.
+    long endBelow(long offset) {
+        int count = countBelow(offset);
+        return count == 0 ? 0 : get(count - 1).next();
+    }
+
     /// At most `most` ranges, from the first one that ends after `offset`.
     List<OffsetRange> from(long offset, int most) {
         List<OffsetRange> found = new ArrayList<>();

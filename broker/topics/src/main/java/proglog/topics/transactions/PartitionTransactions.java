@@ -3,15 +3,9 @@ package proglog.topics.transactions;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import proglog.CorruptLogException;
 import proglog.LogUnavailableException;
@@ -28,14 +22,14 @@ import proglog.topics.v1.ProducerEpoch;
 ///
 /// ```text
 ///   entries   BEGIN a   a a   BEGIN b   b   a   ABORT a   b   a
-///   offsets             0 1             2   3             4   5
-///   aborted             ─────              ───               ───    5 had no open transaction
+///   offsets             0 1             2   3   4         5   6
+///   aborted             ─────              ─────────         ───    6 had no open transaction
 ///                                       ▲ the last stable offset, until b ends
 /// ```
 ///
-/// A marker is a Raft command without an offset. The partition remembers the number of each
-/// producer's last ended transaction, and ignores a `BEGIN` up to that number. A marker ends only
-/// its own transaction.
+/// A `BEGIN` is a Raft command without an offset, and the marker that ends a transaction takes one.
+/// A marker behind an aborted record joins that run, so that aborts in a row are one run. The
+/// partition ignores a `BEGIN` of a transaction that has ended, and a marker ends only its own.
 ///
 /// Readers of the log are woken before this class sees a batch. So the last stable offset is
 /// published here, and never derived from the end of the log.
@@ -44,18 +38,18 @@ public final class PartitionTransactions {
     /// With so many runs of aborted or undecided records, a partition takes no transactional batch.
     public static final int MAX_RANGES = 1_000_000;
 
-    private static final Duration REMEMBERED = Duration.ofHours(1); // far longer than any call
     private static final int RANGES_OF_A_READ = 256;
     private static final int BYTES_OF_A_RANGE = 16;
     private static final int BYTES_OF_A_PRODUCER = 200;
 
     private final LongSupplier compactedEnd;
     // The lock of this object guards all fields. It is held during no call to another class.
-    private final Map<Long, Open> open = new HashMap<>(); // by producer id
-    private final SequencedMap<Long, Marker> ended = new LinkedHashMap<>(); // the oldest first
+    private final OpenTransactions open = new OpenTransactions();
+    private final EndedTransactions ended = new EndedTransactions();
+    private final MarkerOffsets markers = new MarkerOffsets();
     private OffsetRanges aborted = new OffsetRanges();
     private long end; // of the applied records
-    private long uncommittedTail; // the number of aborted or undecided records at the end
+    private long uncommittedTail; // the number of offsets after the last committed record
     private long trimmed;
     private long forgotten; // the aborted records below it are trimmed or compacted away
     private volatile long stable; // read without the lock
@@ -65,18 +59,6 @@ public final class PartitionTransactions {
         COMMITTED,
         ABORTED,
         UNDECIDED
-    }
-
-    private record Open(Marker begin, OffsetRanges offsets) {
-
-        long first() {
-            return offsets.size() == 0 ? Long.MAX_VALUE : offsets.get(0).first();
-        }
-
-        OpenTransaction encode(int ranges) {
-            List<Long> bounds = offsets.bounds().subList(0, 2 * Math.min(ranges, offsets.size()));
-            return OpenTransaction.newBuilder().setBegin(begin).addAllOffsets(bounds).build();
-        }
     }
 
     /// @param compactedEnd returns the end of the replica's compacted part, which has no aborted
@@ -169,8 +151,7 @@ public final class PartitionTransactions {
     }
 
     private synchronized Outcome outcome(long offset, long compacted) {
-        if (offset >= end
-                || open.values().stream().anyMatch(one -> one.offsets().at(offset).isPresent())) {
+        if (offset >= end || open.contains(offset)) {
             return Outcome.UNDECIDED;
         }
         OffsetRanges known = offset < Math.max(compacted, trimmed) ? aborted : abortedFrom(offset);
@@ -183,7 +164,13 @@ public final class PartitionTransactions {
         return offset < trimmed && offset >= startOfAbortsBefore(trimmed) ? trimmed : offset;
     }
 
-    private long startOfAbortsBefore(long offset) {
+    /// The same for a reader of all records, which may skip only markers.
+    public synchronized long skipTrimmedMarkers(long offset) {
+        return markers.skipTrimmed(offset);
+    }
+
+    /// The start of the run of aborted records that reaches `offset`, or else `offset`.
+    public synchronized long startOfAbortsBefore(long offset) {
         return aborted.at(offset - 1).map(OffsetRange::first).orElse(offset);
     }
 
@@ -199,11 +186,33 @@ public final class PartitionTransactions {
     /// with the aborted records that a trim has deleted last, because a reader has lost nothing
     /// there.
     public synchronized OffsetRange readable(OffsetRange held) {
-        long first = startOfAbortsBefore(held.first());
-        return new OffsetRange(first, Math.max(first, cleanableEnd(stableOffset(held))));
+        long first = startOfAbortsBefore(withoutMarkers(held).first());
+        long next = startOfAbortsBefore(Math.min(readableEnd(), held.next()));
+        return new OffsetRange(first, Math.max(first, next));
     }
 
-    /// The offset after the last committed record, if aborted or undecided records follow it.
+    /// The offset after the last committed record below the last stable offset.
+    public synchronized long readableEnd() {
+        return startOfAbortsBefore(open.committedEnd(end - uncommittedTail));
+    }
+
+    /// The offsets `held`, up to the last record that is no marker. They begin with the markers
+    /// that a trim has deleted last.
+    public synchronized OffsetRange withoutMarkers(OffsetRange held) {
+        return markers.around(held, end);
+    }
+
+    /// The offset after the last record that is no marker.
+    public synchronized long recordsEnd() {
+        return markers.recordsEnd(end);
+    }
+
+    /// How many offsets markers have taken, also deleted ones.
+    public synchronized long markers() {
+        return markers.count();
+    }
+
+    /// The offset after the last committed record, if other records or markers follow it.
     public synchronized OptionalLong committedEnd() {
         return uncommittedTail == 0 ? OptionalLong.empty() : OptionalLong.of(end - uncommittedTail);
     }
@@ -216,46 +225,35 @@ public final class PartitionTransactions {
     /// The open transactions, each with the first run of its records. The first one holds the last
     /// stable offset back.
     public synchronized List<OpenTransaction> open() {
-        return open.values().stream()
-                .sorted(Comparator.comparingLong(Open::first))
-                .map(one -> one.encode(1))
-                .toList();
+        return open.encode(1);
     }
 
     synchronized boolean isOpen(ProducerEpoch producer) {
-        return find(producer).isPresent();
-    }
-
-    private Optional<Open> find(ProducerEpoch producer) {
-        return Optional.ofNullable(open.get(producer.getId()))
-                .filter(one -> one.begin().getProducer().equals(producer));
+        return open.has(producer);
     }
 
     /// Whether the transaction of `marker` has ended here.
     synchronized boolean hasEnded(Marker marker) {
-        Marker last = ended.get(marker.getProducer().getId());
-        return last != null && last.getNumber() >= marker.getNumber();
+        return ended.contains(marker);
     }
 
     /// Whether the partition remembers the end of a transaction of the producer id `producer`.
     public synchronized boolean hasEndedAny(long producer) {
-        return ended.containsKey(producer);
+        return ended.hasProducer(producer);
     }
 
-    /// The offset at which compaction must end at the latest, if it wants to end at `wanted`. The
-    /// record before it is committed, because a compacted part ends with a record.
+    /// The offset at which compaction must end at the latest, if it wants to end at `wanted`. A
+    /// compacted part ends with a committed record or a marker. The log's last record stays even if
+    /// it is aborted, because a reader of all records waits for it.
     public synchronized long cleanableEnd(long wanted) {
         long limit = stable < end ? Math.min(wanted, stable) : wanted;
-        return startOfAbortsBefore(limit);
+        long last = aborted.at(recordsEnd() - 1).map(OffsetRange::first).orElse(limit);
+        return startOfAbortsBefore(Math.min(limit, last));
     }
 
     /// The number of runs of aborted or undecided records.
     public synchronized int ranges() {
-        int ranges = aborted.size();
-        for (Open one : open.values()) {
-            ranges += one.offsets().size();
-        }
-        return ranges;
+        return aborted.size() + open.ranges();
     }
 
     /// About how much memory all this takes at `millis`, without what the next marker frees.
@@ -264,16 +262,11 @@ public final class PartitionTransactions {
     }
 
     private synchronized long bytes(long millis, long compacted) {
-        boolean haveExpired =
-                ended.isEmpty()
-                        || millis - ended.lastEntry().getValue().getMillis()
-                                > REMEMBERED.toMillis();
         return (long) BYTES_OF_A_RANGE * (ranges() - aborted.countBelow(compacted))
-                + (long) BYTES_OF_A_PRODUCER * (open.size() + (haveExpired ? 0 : ended.size()));
+                + (long) BYTES_OF_A_PRODUCER * (open.size() + ended.size(millis));
     }
 
-    /// Applies a marker, and returns it. It also drops the ranges that compaction has removed, on
-    /// this thread, so that no snapshot has fewer ranges than its compacted part needs.
+    /// Applies a marker without an offset, and returns it: a `BEGIN`, or an end before format 9.
     public Marker apply(ByteBuffer command) {
         try {
             Marker marker = Marker.parseFrom(command);
@@ -284,44 +277,53 @@ public final class PartitionTransactions {
         }
     }
 
+    /// Applies the `marker` that has taken `offset`.
+    public void applied(long offset, Marker marker) {
+        applied(offset, marker, compactedEnd.getAsLong());
+    }
+
+    private synchronized void applied(long offset, Marker marker, long compacted) {
+        apply(marker, compacted);
+        if (aborted.at(offset - 1).isPresent()) {
+            aborted.add(new OffsetRange(offset, offset + 1));
+        }
+        markers.appliedMarker();
+        uncommittedTail++;
+        end = offset + 1;
+        stable = open.first(end);
+    }
+
+    // It also drops the ranges that compaction has removed, on this thread, so that no snapshot has
+    // fewer ranges than its compacted part needs.
     private synchronized void apply(Marker marker, long compacted) {
-        long producer = marker.getProducer().getId();
-        boolean begins = marker.getKind() == Marker.Kind.KIND_BEGIN;
-        if (hasEnded(marker)) {
+        if (ended.contains(marker)) {
             return;
         }
-        Open before = open.get(producer);
-        if (before != null && before.begin().getNumber() < marker.getNumber()) {
-            close(before, false); // a recovery has lost its marker
-        } else if (before != null && before.begin().getNumber() == marker.getNumber() && !begins) {
-            close(before, marker.getKind() == Marker.Kind.KIND_COMMIT);
+        long producer = marker.getProducer().getId();
+        boolean begins = marker.getKind() == Marker.Kind.KIND_BEGIN;
+        long number = open.of(producer).map(Marker::getNumber).orElse(Long.MAX_VALUE);
+        if (number < marker.getNumber()) {
+            close(producer, false); // a recovery has lost its marker
+        } else if (number == marker.getNumber() && !begins) {
+            close(producer, marker.getKind() == Marker.Kind.KIND_COMMIT);
         }
         if (begins) {
-            open.putIfAbsent(producer, new Open(marker, new OffsetRanges()));
+            open.begin(marker);
         } else {
-            remember(marker);
+            ended.add(marker);
         }
         forget(compacted);
     }
 
-    private void close(Open transaction, boolean commits) {
-        open.remove(transaction.begin().getProducer().getId());
-        for (int i = 0; !commits && i < transaction.offsets().size(); i++) {
-            aborted.add(transaction.offsets().get(i));
+    private void close(long producer, boolean commits) {
+        OffsetRanges offsets = open.close(producer, commits);
+        for (int i = 0; !commits && i < offsets.size(); i++) {
+            aborted.add(offsets.get(i));
         }
-        if (commits && transaction.offsets().size() > 0) {
-            long after = transaction.offsets().get(transaction.offsets().size() - 1).next();
-            uncommittedTail = Math.min(uncommittedTail, end - after);
+        if (commits) {
+            uncommittedTail = Math.min(uncommittedTail, end - offsets.endBelow(end));
         }
-        publish();
-    }
-
-    private void remember(Marker marker) {
-        ended.putLast(marker.getProducer().getId(), marker.toBuilder().clearId().build());
-        while (marker.getMillis() - ended.firstEntry().getValue().getMillis()
-                > REMEMBERED.toMillis()) {
-            ended.pollFirstEntry();
-        }
+        stable = open.first(end);
     }
 
     private void forget(long offset) {
@@ -333,44 +335,38 @@ public final class PartitionTransactions {
     ///
     /// @param producer empty unless the batch is transactional
     public synchronized void applied(OffsetRange offsets, Optional<ProducerEpoch> producer) {
-        if (producer.isPresent()) {
-            find(producer.get()).map(Open::offsets).orElse(aborted).add(offsets);
+        if (producer.isPresent() && !open.add(producer.get(), offsets, end - uncommittedTail)) {
+            aborted.add(offsets);
         }
+        markers.appliedRecords();
         end = offsets.next();
         uncommittedTail = producer.isPresent() ? uncommittedTail + offsets.size() : 0;
-        if (stable == offsets.first() && producer.isEmpty()) {
-            stable = end;
-        } else {
-            publish();
-        }
+        stable = stable == offsets.first() && producer.isEmpty() ? end : open.first(end);
     }
 
-    private void publish() {
-        long first = end;
-        for (Open one : open.values()) {
-            first = Math.min(first, one.first());
+    /// Sees that records are deleted.
+    public synchronized void trim(Trim trim) {
+        if (trim.committedEnd() < trim.offset()) {
+            aborted.add(new OffsetRange(trim.committedEnd(), trim.offset()));
         }
-        stable = first;
-    }
-
-    /// Sees that the records below `offset` are deleted.
-    public synchronized void trim(long offset) {
-        trimmed = Math.max(trimmed, offset);
-        forget(offset);
+        markers.trimmed(trim);
+        trimmed = Math.max(trimmed, trim.offset());
+        forget(trimmed);
     }
 
     /// Empty for a partition that has never had a transaction.
     public synchronized byte[] snapshot() {
-        if (open.isEmpty() && ended.isEmpty() && aborted.size() == 0) {
+        if (open.size() == 0 && ended.all().isEmpty() && aborted.size() == 0) {
             return new byte[0];
         }
         PartitionTransactionsState.Builder state =
                 PartitionTransactionsState.newBuilder()
-                        .addAllEnded(ended.values())
+                        .addAllOpen(open.encode(Integer.MAX_VALUE))
+                        .addAllEnded(ended.all())
                         .addAllAborted(aborted.bounds())
                         .setUncommittedTail(uncommittedTail)
                         .setForgotten(forgotten);
-        open.values().forEach(one -> state.addOpen(one.encode(Integer.MAX_VALUE)));
+        markers.writeTo(state);
         return state.build().toByteArray();
     }
 
@@ -378,23 +374,18 @@ public final class PartitionTransactions {
     /// stable offset moves with [#restored].
     public synchronized void restore(byte[] snapshot, long trim) throws IOException {
         PartitionTransactionsState state = PartitionTransactionsState.parseFrom(snapshot);
-        open.clear();
-        state.getOpenList()
-                .forEach(one ->
-                        open.put(
-                                one.getBegin().getProducer().getId(),
-                                new Open(one.getBegin(), new OffsetRanges(one.getOffsetsList()))));
-        ended.clear();
-        state.getEndedList().forEach(marker -> ended.put(marker.getProducer().getId(), marker));
+        open.restore(state.getOpenList());
+        ended.restore(state.getEndedList());
+        markers.restore(state, trim);
         aborted = new OffsetRanges(state.getAbortedList());
         forgotten = state.getForgotten();
         uncommittedTail = state.getUncommittedTail();
-        trim(trim);
+        trim(Trim.below(trim));
     }
 
     /// Sees the offset after the last record of the restored snapshot.
     public synchronized void restored(long nextOffset) {
         end = nextOffset;
-        publish();
+        stable = open.first(end);
     }
 }

@@ -7,6 +7,7 @@
 /// [TransactionRoom] limits the memory, and [IdleIds] deletes idle transactional ids.
 ///
 /// **In a partition,** [Markers] proposes the markers, and [Committed] says what a reader may read.
+/// [OpenTransactions], [EndedTransactions] and [MarkerOffsets] are parts of the partition's state.
 /// `proglog.topics.Transactions` routes the calls between the coordinator and the partitions.
 ///
 /// **Invariant.** One command in `kafka:groups` decides a transaction. A partition judges each

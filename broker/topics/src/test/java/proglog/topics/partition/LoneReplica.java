@@ -173,7 +173,8 @@ public record LoneReplica(
     /// A cursor from the offset 0 on, which takes the outcomes from `transactions`. Nothing wakes
     /// it.
     public LogCursor followCommitted(PartitionTransactions transactions) {
-        return new CommittedCursor(log, transactions, _ -> () -> {}, 0);
+        return new CommittedCursor(
+                new UncommittedLog(log, partition()), transactions, _ -> () -> {}, 0);
     }
 
     public Path compactedFile() {

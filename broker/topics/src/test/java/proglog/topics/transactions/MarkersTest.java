@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static proglog.topics.partition.LoneReplica.deadline;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import proglog.OffsetRange;
 import proglog.topics.InstantRaft;
@@ -33,19 +35,33 @@ final class MarkersTest {
         assertThat(markers.admit(PRODUCER)).isFalse();
         markers.begin(BEGIN);
         assertThat(markers.admit(PRODUCER)).isTrue();
-        markers.end(ABORT, deadline());
+        markers.endWithoutOffset(ABORT, deadline());
         assertThat(markers.admit(PRODUCER)).isFalse();
     }
 
     @Test
     void proposesNothingForATransactionThatHasEnded() {
         assertThat(applied.hasEndedAny(5)).isFalse();
-        markers.end(ABORT, deadline());
-        markers.end(ABORT, deadline());
+        markers.endWithoutOffset(ABORT, deadline());
+        markers.endWithoutOffset(ABORT, deadline());
 
         assertThatThrownBy(() -> markers.begin(BEGIN)).hasMessageContaining("has ended");
         assertThat(raft.proposals).hasValue(1);
         assertThat(applied.hasEndedAny(5)).isTrue();
+    }
+
+    @Test
+    void aMarkerThatComesAgainWhileItIsInFlightIsProposedOnce() {
+        var inFlight = new CompletableFuture<OffsetRange>();
+        var first = markers.admitEnd(ABORT, () -> inFlight);
+
+        var second =
+                markers.admitEnd(
+                        ABORT.toBuilder().setMillis(7).build(),
+                        () -> CompletableFuture.failedFuture(new AssertionError("a second one")));
+        inFlight.complete(new OffsetRange(3, 4));
+
+        assertThat(List.of(first.join(), second.join())).containsOnly(new OffsetRange(3, 4));
     }
 
     @Test
@@ -55,7 +71,7 @@ final class MarkersTest {
         applied.applied(new OffsetRange(2, 5), Optional.of(PRODUCER));
         assertThat(applied.unstable()).isEqualTo(3);
 
-        markers.end(ABORT, deadline());
+        markers.endWithoutOffset(ABORT, deadline());
 
         assertThat(applied.unstable()).isZero();
         assertThat(applied.committedEnd()).hasValue(2);

@@ -163,7 +163,7 @@ final class PartitionTransactionsTest {
             append(A);
             appendPlain();
         }
-        partition.trim(2);
+        partition.trim(Trim.below(2));
         assertThatThrownBy(() -> partition.committedFrom(0))
                 .isInstanceOf(OffsetOutOfRangeException.class);
 
@@ -189,7 +189,7 @@ final class PartitionTransactionsTest {
         appendPlain();
         append(A);
         appendPlain();
-        partition.trim(2);
+        partition.trim(Trim.below(2));
 
         assertThatThrownBy(() -> partition.abortedIn(new OffsetRange(0, 4)))
                 .isInstanceOf(OffsetOutOfRangeException.class);
@@ -209,9 +209,9 @@ final class PartitionTransactionsTest {
     void aTrimOfAbortedRecordsTakesNothingFromAReaderBeforeThem() throws IOException {
         appendPlain();
         append(A, A);
-        partition.trim(3);
+        partition.trim(Trim.below(3));
         append(A);
-        partition.trim(4);
+        partition.trim(Trim.below(4));
         partition.restore(partition.snapshot(), 4);
 
         assertThat(partition.readable(new OffsetRange(4, 4))).isEqualTo(new OffsetRange(1, 1));
@@ -221,7 +221,7 @@ final class PartitionTransactionsTest {
 
         appendPlain();
         assertThat(partition.readable(new OffsetRange(4, 5))).isEqualTo(new OffsetRange(1, 5));
-        partition.trim(5);
+        partition.trim(Trim.below(5));
         assertThat(aborted()).isEmpty();
         assertThatThrownBy(() -> partition.committedFrom(1))
                 .isInstanceOf(OffsetOutOfRangeException.class);
@@ -252,6 +252,22 @@ final class PartitionTransactionsTest {
         assertThat(first.abortedAt(510)).isPresent();
         assertThat(first.abortedAt(509)).isEmpty();
         assertThat(partition.committedFrom(511).end()).isEqualTo(600);
+    }
+
+    @Test
+    void markersTakeNoMemoryAndAbortsInARowAreOneRun() {
+        mark(KIND_BEGIN, B, 1);
+        append(B); // it holds all that follows back
+        for (int number = 1; number <= 2000; number++) {
+            mark(KIND_BEGIN, A, number);
+            append(A);
+            var marker = Marker.newBuilder().setProducer(A).setNumber(number);
+            partition.applied(
+                    end++, marker.setKind(number <= 1000 ? KIND_COMMIT : KIND_ABORT).build());
+        }
+
+        assertThat(aborted()).containsExactly(new OffsetRange(2001, 4001));
+        assertThat(partition.snapshot()).hasSizeLessThan(100);
     }
 
     @Test

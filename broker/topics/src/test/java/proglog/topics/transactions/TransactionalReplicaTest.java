@@ -34,6 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import proglog.Bytes;
 import proglog.LogCursor;
 import proglog.LogUnavailableException;
 import proglog.OffsetRange;
@@ -45,6 +46,7 @@ import proglog.consensus.PeerNetwork;
 import proglog.consensus.jraft.JRaftGroups;
 import proglog.consensus.jraft.NodeFiles;
 import proglog.grpc.RejectedException;
+import proglog.loadbalance.Message;
 import proglog.storage.DurableFiles;
 import proglog.storage.SealedStore;
 import proglog.topics.catalogue.AgeClock;
@@ -55,7 +57,9 @@ import proglog.topics.partition.CommittedLog;
 import proglog.topics.partition.Eviction;
 import proglog.topics.partition.KafkaBatch;
 import proglog.topics.partition.LoneReplica;
+import proglog.topics.partition.Partition;
 import proglog.topics.partition.ReplicaState;
+import proglog.topics.partition.UncommittedLog;
 import proglog.topics.v1.Commit;
 import proglog.topics.v1.Group;
 import proglog.topics.v1.JoinRequest;
@@ -116,7 +120,7 @@ final class TransactionalReplicaTest {
                     if (!isReachable) {
                         throw new LogUnavailableException("the partition has no leader");
                     }
-                    state.markers().end(request.getMarker(), deadline);
+                    replica.partition().end(request.getMarker(), deadline);
                     delivered.add(request.getMarker());
                 }));
     }
@@ -186,19 +190,37 @@ final class TransactionalReplicaTest {
         append(slow, 0, "a");
 
         assertThat(replica.clean()).isTrue();
-        assertThat(replica.partition().compactedEnd()).isEqualTo(3);
-        assertThat(replica.records().keySet()).containsExactly(0L, 2L, 3L, 4L);
+        assertThat(replica.partition().compactedEnd()).isEqualTo(6);
+        assertThat(replica.records().keySet()).containsExactly(0L, 4L, 5L, 6L, 7L, 8L);
 
         end("slow", slow, true);
         tickUntil("slow", Phase.PHASE_COMPLETE_COMMIT);
         assertThat(replica.clean()).isTrue();
-        assertThat(replica.records().keySet()).containsExactly(2L, 4L);
+        assertThat(replica.records().keySet()).containsExactly(4L, 8L, 9L);
+    }
+
+    @Test
+    void theLastRecordStaysBeforeItsMarkerEvenIfItIsAnExpiredTombstone() throws Exception {
+        var _ = replica.append(List.of(Message.of(Bytes.NULL).withKey("a")));
+        ProducerEpoch idle = begin("app");
+        end("app", idle, true);
+        tickUntil("app", Phase.PHASE_COMPLETE_COMMIT);
+        assertThat(replica.clean()).isTrue();
+        now = now.plus(Duration.ofDays(2));
+
+        assertThat(replica.clean()).as("nothing can be removed").isFalse();
+        assertThat(replica.cleaner().nextStep()).as("a marker is no dirt").isEmpty();
+        assertThat(committedOffsets()).containsExactly(0L);
+        write("b", true);
+        assertThat(replica.clean()).isTrue();
+
+        assertThat(replica.records().keySet()).containsExactly(2L, 3L);
     }
 
     @Test
     void aStateThatHasDroppedAbortsWhichTheFilesStillHaveLetsNothingCopyThem() throws Exception {
         writeAroundAnAbort();
-        restoreStateOfReplicaCompactedTo(3);
+        restoreStateOfReplicaCompactedTo(6);
 
         assertRejectsTheRecords();
 
@@ -210,25 +232,26 @@ final class TransactionalReplicaTest {
         restoreBackup();
         assertRejectsTheRecords();
 
-        var _ = replica.partition().trim(OptionalLong.of(3), deadline());
+        var _ = replica.partition().trim(OptionalLong.of(6), deadline());
         assertThat(replica.clean()).isTrue();
-        assertThat(committedOffsets()).containsExactly(3L);
+        assertThat(committedOffsets()).containsExactly(6L);
     }
 
     @Test
     void aStalledCursorSkipsAbortedRecordsThatASnapshotHasBroughtBack() throws Exception {
         writeAroundAnAbort();
-        AtomicLong compactedEnd = new AtomicLong(4);
+        AtomicLong compactedEnd = new AtomicLong(8);
         PartitionTransactions transactions = new PartitionTransactions(compactedEnd::get);
+        transactions.restored(7);
         try (LogCursor cursor = replica.followCommitted(transactions)) {
             assertThat(cursor.next().offset()).isZero();
 
             // Retention deletes the compacted part, and a leader that has none sends its snapshot.
             compactedEnd.set(0);
             transactions.restore(replica.partition().transactions().snapshot(), 0);
-            transactions.restored(4);
+            transactions.restored(8);
 
-            assertThat(cursor.next().offset()).isEqualTo(2);
+            assertThat(cursor.next().offset()).isEqualTo(4);
         }
     }
 
@@ -258,11 +281,11 @@ final class TransactionalReplicaTest {
     private void assertRejectsTheRecords() throws Exception {
         Throwable ofCleaner = catchThrowable(replica::clean);
         Throwable ofReader =
-                catchThrowable(() -> assertThat(committedOffsets()).doesNotContain(1L));
+                catchThrowable(() -> assertThat(committedOffsets()).doesNotContain(2L));
 
         assertThat(ofReader).isInstanceOf(LogUnavailableException.class);
-        assertThat(ofCleaner).hasMessageContaining("below offset 3 are aborted");
-        assertThat(replica.records()).hasSize(4);
+        assertThat(ofCleaner).hasMessageContaining("below offset 6 are aborted");
+        assertThat(replica.records()).hasSize(8);
     }
 
     @Test
@@ -275,7 +298,7 @@ final class TransactionalReplicaTest {
 
         restoreBackup();
 
-        assertThat(committedOffsets()).containsExactly(0L, 2L, 3L, 5L);
+        assertThat(committedOffsets()).containsExactly(0L, 4L, 6L, 10L);
     }
 
     @Test
@@ -296,8 +319,8 @@ final class TransactionalReplicaTest {
 
         open();
 
-        replica.await(() -> replica.log().offsets().next() == 6);
-        assertThat(committedOffsets()).containsExactly(0L, 1L, 3L, 4L, 5L);
+        replica.await(() -> replica.log().offsets().next() == 12);
+        assertThat(committedOffsets()).containsExactly(0L, 2L, 6L, 8L, 10L);
     }
 
     private void writeAroundAnAbort() {
@@ -339,7 +362,8 @@ final class TransactionalReplicaTest {
 
     private List<Long> committedOffsets() throws InterruptedException {
         List<Long> offsets = new ArrayList<>();
-        CommittedLog committed = new CommittedLog(replica.log(), replica.partition());
+        Partition partition = replica.partition();
+        var committed = new CommittedLog(new UncommittedLog(partition, partition), partition);
         try (LogCursor cursor = committed.follow(replica.log().offsets().first())) {
             while (cursor.isReady()) {
                 offsets.add(cursor.next().offset());
@@ -366,7 +390,7 @@ final class TransactionalReplicaTest {
         close();
         open();
         assertThat(replica.partition().transactions().committedFrom(0))
-                .isEqualTo(new Committed(1, List.of(new OffsetRange(0, 1))));
+                .isEqualTo(new Committed(2, List.of(new OffsetRange(0, 2))));
 
         isReachable = false;
         end("app", producer, true);
@@ -375,7 +399,7 @@ final class TransactionalReplicaTest {
         open();
         isReachable = true;
         tickUntil("app", Phase.PHASE_COMPLETE_COMMIT);
-        replica.await(() -> replica.partition().transactions().committedFrom(1).end() == 2);
+        replica.await(() -> replica.partition().transactions().committedFrom(2).end() == 4);
     }
 
     @Test
