@@ -270,14 +270,20 @@ public final class PartitionTransactions {
     public Marker apply(ByteBuffer command) {
         try {
             Marker marker = Marker.parseFrom(command);
-            apply(marker, compactedEnd.getAsLong());
+            applyWithoutOffset(marker, compactedEnd.getAsLong());
             return marker;
         } catch (InvalidProtocolBufferException malformed) {
             throw new CorruptLogException("a transaction's marker cannot be read", malformed);
         }
     }
 
-    /// Applies the `marker` that has taken `offset`.
+    private synchronized void applyWithoutOffset(Marker marker, long compacted) {
+        apply(marker, compacted);
+        stable = open.first(end);
+    }
+
+    /// Applies the `marker` that has taken `offset`. The last stable offset passes the records and
+    /// their marker in one step.
     public void applied(long offset, Marker marker) {
         applied(offset, marker, compactedEnd.getAsLong());
     }
@@ -323,7 +329,6 @@ public final class PartitionTransactions {
         if (commits) {
             uncommittedTail = Math.min(uncommittedTail, end - offsets.endBelow(end));
         }
-        stable = open.first(end);
     }
 
     private void forget(long offset) {
