@@ -267,12 +267,21 @@ final class TransactionStory {
 
     private void endOnce(Sender sender, boolean commits) {
         int version = version(ApiKeys.END_TXN, 5);
+        boolean isFenced =
+                commits
+                        && sender.equals(new Sender(id, epoch - 1, false))
+                        && Set.of("CompleteAbort", "TimedOut").contains(state)
+                        && story.differences.include("fencing");
         change(
                 commits ? "EndTxn commit" : "EndTxn abort",
                 sender,
                 version,
                 "",
-                side -> side.end(sender, commits, version));
+                side -> side.end(sender, commits, version),
+                outcome ->
+                        isFenced
+                                ? outcome.replace("INVALID_TXN_STATE", "PRODUCER_FENCED")
+                                : outcome);
     }
 
     private void outlastTheTimeout() {
@@ -312,10 +321,12 @@ final class TransactionStory {
         told.add("WriteTxnMarkers " + named);
         ask("WriteTxnMarkers", "", side -> side.abort(named, 0));
         var _ = node.settled(id);
-        ask(
-                "Fetch after WriteTxnMarkers",
-                "",
-                side -> side.partition(0).read(0, IsolationLevel.READ_COMMITTED, 1 << 20, 12));
+        if (!named.isStranger() || !story.differences.include("describing transactions")) {
+            ask(
+                    "Fetch after WriteTxnMarkers",
+                    "",
+                    side -> side.partition(0).read(0, IsolationLevel.READ_COMMITTED, 1 << 20, 12));
+        }
     }
 
     boolean change(
