@@ -361,9 +361,16 @@ public record GroupsApi(BrokerSettings settings, Coordinator coordinator, Growth
                     },
                     error ->
                             result.setErrorCode(error.error().code())
-                                    .setErrorMessage(error.message()));
+                                    .setErrorMessage(ofDeletion(error)));
         }
         parts.run();
         return response;
+    }
+
+    // Kafka gives these two codes no message, and clients then show their own.
+    private static @Nullable String ofDeletion(ApiError error) {
+        return error.is(Errors.NON_EMPTY_GROUP) || error.is(Errors.GROUP_ID_NOT_FOUND)
+                ? null
+                : error.message();
     }
 }
