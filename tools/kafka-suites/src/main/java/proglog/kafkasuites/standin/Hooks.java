@@ -44,6 +44,10 @@ public final class Hooks {
         return BrokerStandIn.of(cluster, cluster.node(broker.nodeId()));
     }
 
+    public static boolean hasAliveBroker(KafkaBroker asked, int id) {
+        return asked.metadataCache().hasAliveBroker(id);
+    }
+
     public static Seq<?> controllerServers() {
         return asScala(List.of());
     }

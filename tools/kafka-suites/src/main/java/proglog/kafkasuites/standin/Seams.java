@@ -2,6 +2,7 @@ package proglog.kafkasuites.standin;
 
 import static net.bytebuddy.matcher.ElementMatchers.isDeclaredBy;
 import static net.bytebuddy.matcher.ElementMatchers.named;
+import static net.bytebuddy.matcher.ElementMatchers.none;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,6 +70,7 @@ public final class Seams {
         // What these read from a broker's memory is asked for by a request.
         hook(SERVERS, "getTopicIds", "getTopicNames", "ensureConsistentKRaftMetadata");
         hook(UTILS, "waitUntilLeaderIsKnown", "awaitLeaderChange");
+        replace("kafka.api.BaseAdminIntegrationTest", "$anonfun$setUp$4", to("hasAliveBroker"));
         replace(GROUPS, "getTopicIds", to("topicIds"));
 
         // Clients connect as the principal of their listener, and with versions that a node serves.
@@ -124,6 +126,7 @@ public final class Seams {
                 _ ->
                         new ByteBuddy()
                                 .with(TypeValidation.DISABLED) // Scala's classes are not Java's
+                                .ignore(none()) // Scala's closures are synthetic methods
                                 .with(MethodGraph.Compiler.ForDeclaredMethods.INSTANCE)
                                 .redefine(types.describe(type).resolve(), jars));
     }
