@@ -166,7 +166,7 @@ record Layers(String root) {
                                 "catalogue.(BrokerSettings|History|Holder|Holdings|PartitionNames|RejectionReason|TopicSetting)",
                                 "cluster.(BrokerAddresses|GroupLag|PartitionFigures)",
                                 "groups.(GroupStore|OffsetsRetention)",
-                                "partition.(ActiveProducer|FirstBatches|KafkaBatch|Partition|ProducerRejection|Stamp)",
+                                "partition.(ActiveProducer|FirstBatches|KafkaBatch|MarkerRecord|Partition|ProducerRejection|Stamp)",
                                 "transactions.(Committed|PartitionTransactions)"),
                         offers(
                                 "kafka",
