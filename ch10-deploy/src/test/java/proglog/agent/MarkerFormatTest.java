@@ -41,7 +41,7 @@ final class MarkerFormatTest {
                 assertThat(begin(producer)).as("after a marker without an offset").isOne();
 
                 agents.start("c");
-                TestPartitions.awaitWhole(client, "orders", 3);
+                NODES.forEach(node -> Background.until(() -> knowsFormatOfC(agents, node)));
                 producer.commitTransaction();
 
                 assertThat(begin(producer)).isEqualTo(3);
@@ -56,6 +56,13 @@ final class MarkerFormatTest {
                         .containsExactly(200, 200, 404);
             }
         }
+    }
+
+    private static boolean knowsFormatOfC(TestAgents agents, String node) {
+        return agents.admin(node, "/metrics")
+                .body()
+                .lines()
+                .anyMatch(line -> line.matches("proglog_\\w*format\\{.*\"c\".*} 9.0"));
     }
 
     private static long begin(KafkaProducer<String, String> producer) throws Exception {

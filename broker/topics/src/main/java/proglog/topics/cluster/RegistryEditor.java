@@ -39,7 +39,7 @@ public record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
     }
 
     /// Whether this node may write `format`. If the cluster does not use it yet, it begins to,
-    /// unless a node holds it back or the default log does not take the change by `deadline`.
+    /// unless a node holds it back or no majority is up. Fails if the default log is merely late.
     public boolean tryUse(int format, Deadline deadline) {
         if (editor.catalogue().state().getFormat() >= format) {
             return true;
@@ -50,7 +50,12 @@ public record RegistryEditor(CatalogueEditor editor, NodeStatuses reports) {
         try {
             use(format, deadline);
             return true;
-        } catch (CommitLogException | StatusRuntimeException _) {
+        } catch (StatusRuntimeException _) { // the gate has asked the nodes
+            return false;
+        } catch (CommitLogException late) {
+            if (reports.areFresh()) {
+                throw late;
+            }
             return false;
         }
     }
