@@ -121,13 +121,13 @@ final class ConsoleRecordsTest {
                 List.of(
                                 "sales/download?offset=0",
                                 "sales:1/download?offset=0",
-                                "sales:2/download?offset=0&offset=1")
+                                "sales:2/download?offset=0&offset=2")
                         .stream()
                         .flatMap(path -> agents.admin("a", "/console/logs/" + path).body().lines())
                         .toList();
 
         assertThat(lines).containsExactlyInAnyOrderElementsOf(committedSales());
-        assertThat(lines.getLast()).startsWith("{\"partition\":2,\"offset\":1,");
+        assertThat(lines.getLast()).startsWith("{\"partition\":2,\"offset\":2,");
     }
 
     @Test
