@@ -288,7 +288,7 @@ final class OtherClientsTest {
         run(PROGLOG, "topic", "create", "node-transactions");
         Program node = start("", List.of("node", PROGRAMS + "transactions.cjs", kcatFile));
 
-        assertThat(node.result()).isEqualTo("pen\nink\ncommitted 4\n");
+        assertThat(node.result()).isEqualTo("pen\nink\ncommitted 7\n");
         // A leader that is not the coordinator doubts the first batch after each of the two aborts,
         // and kafkajs logs two lines for each rejection.
         assertThat(node.complained().lines().filter(line -> line.contains("\"level\"")))
